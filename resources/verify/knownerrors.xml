@@ -21,7 +21,7 @@
     <error id="statistics.missing" signs="Datasource WSO2AM_STATS_DB not found"
            means="API Manager's statistics database is not available to Spark"
            cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
-    <!-- Texts of MySQL and its driver; they stand below others' errors. -->
+    <!-- Texts of the database servers and their drivers; they stand below others' errors. -->
     <error id="database.key-too-long" signs="Specified key was too long"
            means="An index is too long for the database's character set"
            cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
@@ -45,24 +45,43 @@
     <error id="database.table" signs="Table '" also="doesn't exist"
            means="A table is missing"
            cure="Run the pack's script on that database, as described in the runbook"/>
-    <error id="database.connections" signs="Too many connections"
-           means="MySQL has too many connections"
+    <error id="database.relation" signs="ERROR: relation &quot;" also="does not exist"
+           means="A table is missing"
+           cure="Run the pack's script on that database, as described in the runbook"/>
+    <error id="database.object" signs="ORA-00942|Invalid object name '"
+           means="A table is missing"
+           cure="Run the pack's script on that database, as described in the runbook"/>
+    <!-- wso2/product-apim#3731 -->
+    <error id="database.name-too-long" signs="ORA-00972"
+           means="A table name is too long for this version of Oracle"
+           cure="Use Oracle 12.2 or later"/>
+    <error id="database.sessions" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
+           means="The database server has too many connections"
+           cure="Increase Oracle's parameter PROCESSES"/>
+    <error id="database.connections" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved"
+           means="The database server has too many connections"
            cure="Increase max_connections. Each node uses about 50 for each database"/>
     <error id="database.url-options" signs="Unknown database '" also="=true'"
            means="The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing"
            cure="Deploy the plan again: das-setup apply"/>
-    <error id="database.unknown" signs="Unknown database '"
+    <error id="database.unknown" signs="Unknown database '|FATAL: database &quot;|Cannot open database &quot;"
            means="A database is missing"
            cure="Create it: das-setup databases"/>
-    <error id="database.denied" signs="Access denied for user"
-           means="Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry"
+    <error id="database.service" signs="ORA-12505|ORA-12514"
+           means="The service name or SID does not exist on the Oracle server"
+           cure="Enter the service name or SID"/>
+    <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017"
+           means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
            cure="Test the connection with das-setup probe. Compare the datasource with cipher-text.properties"/>
-    <error id="database.unreachable" signs="Communications link failure"
-           means="MySQL cannot be reached from the node"
+    <error id="database.unreachable" signs="Communications link failure|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
+           means="The database server cannot be reached from the node"
            cure="Check address, port and firewall. Run das-setup probe on this node"/>
-    <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql"
-           means="The MySQL driver is missing"
-           cure="Add the Connector/J jar, as described in the bundle's README, then restart the server"/>
+    <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
+           means="The JDBC driver is missing"
+           cure="Add the driver's jar, as described in the bundle's README, then restart the server"/>
+    <error id="database.certificate" signs="could not establish a secure connection to SQL Server" also="PKIX path building failed"
+           means="One side of a connection does not trust the other's certificate"
+           cure="Import the server's certificate into the client's client-truststore.jks"/>
     <error id="database.statement" signs="Error occurred while executing : "
            means="A statement of a database script failed"
            cure="Read the cause below this line. Empty the database before you run the script again"/>
@@ -209,6 +228,10 @@
     <error id="ha.host-name" signs="Please add proper IP address of the node"
            means="An address in event-processor.xml is wrong"
            cure="Set the host names of eventSync, management and presentation to the node's address"/>
+    <!-- wso2/docs-is, "minimum high availability" -->
+    <error id="ha.no-plans" severity="hint" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
+           means="Harmless while the passive node starts"
+           cure="Nothing to do, unless it is repeated"/>
     <error id="ha.sync-failed" signs="CEP HA State syncing failed"
            means="The passive node could not copy the state of the active one"
            cure="Open the HA management port between them, then restart the passive node"/>
@@ -235,6 +258,14 @@
            cure="Create the link to the installation folder, with the same path on every node"/>
     <error id="spark.no-master" signs="No Spark master is available in the cluster to be elected as the leader"
            means="No Spark master is running"
+           cure="Restart the analyzers"/>
+    <!-- wso2/kubernetes-apim#53 -->
+    <error id="spark.key-alias" signs="Cannot process Carbon datasources during Spark executor initialization: null"
+           means="The key alias in carbon.xml may be missing in the keystore"
+           cure="Compare KeyAlias in carbon.xml with keytool -list"/>
+    <!-- wso2-attic/product-das#349, wso2/carbon-analytics#1553 -->
+    <error id="spark.stopped" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown"
+           means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
     <error id="spark.executor" signs="Error initializing analytics executor"
            means="Spark failed to start"
@@ -289,4 +320,8 @@
     <error id="sync.unversioned" severity="warning" logger="SVNBasedArtifactRepository" signs="Unversioned file problem. Retrying"
            means="Unversioned files block the checkout from Subversion"
            cure="If this continues, move deployment/server away and restart the server"/>
+    <!-- Only a warning: any browser can cause it. wso2/docker-apim#114 -->
+    <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
+           means="One side of a connection does not trust the other's certificate"
+           cure="Import the server's certificate into the client's client-truststore.jks"/>
 </known-errors>

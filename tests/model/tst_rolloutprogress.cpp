@@ -91,7 +91,8 @@ private slots:
             << QByteArray(
                    R"("said": "/x/wso2carbon.log: there is no line", "log": [)"
                    R"("TID: [-1] [] [2026-01-01 10:00:00,000] ERROR {a.B} -  Access denied for user 'x' {a.B}"])")
-            << u"Access denied by MySQL: wrong user, password or host, or a missing Secure "
+            << u"Access denied by the database server: wrong user, password or host, or a missing "
+               u"Secure "
                "Vault entry"_s
             << u"das-setup probe"_s;
         QTest::newRow("unknown error of the log")

@@ -42,7 +42,7 @@ def server_that_does_not_come_up():
     cluster.password = 'not known there'
     said = cluster.deploy(code=1)
     cluster.password = password
-    expect('the deployment says why', 'Access denied by MySQL' in said and 'It is running again with its previous files' in said, said)
+    expect('the deployment says why', 'Access denied by the database server' in said and 'It is running again with its previous files' in said, said)
     after = cluster.servers()
     expect('the others went on running', len(before.items() - after.items()) == 1, (before, after))
     cluster.expect_running(1, 2, 3)
