@@ -59,7 +59,7 @@ QString reasonAgainst(const QString &versionLine)
     };
     if (std::ranges::any_of(builtInProfiles(), isOfKnownProduct))
         return Text::tr("this version of %1 is not supported").arg(versionLine);
-    if (versionLine.contains("Analytics"_L1))
+    if (versionLine.contains("Analytics"_L1) || versionLine.startsWith("WSO2 IoT"_L1))
         return Text::tr("%1 is not supported").arg(versionLine);
     return Text::tr("\"%1\" does not contain Data Analytics Server").arg(versionLine);
 }
@@ -81,15 +81,18 @@ QString kernelOf(const PackSource &pack)
     return versionIn(QString::fromUtf8((*line)->bytes.trimmed())).toString();
 }
 
-/// The profiles that fit the marks of a pack other than its version line.
-QList<const ProductProfile *> profilesLike(const PackSource &pack)
+/// The profiles that fit a pack whose version line has no release in it. People rename the server
+/// in carbon.xml, so the name in that line counts too.
+QList<const ProductProfile *> profilesLike(const PackSource &pack, const QString &versionLine)
 {
     const QString kernel = kernelOf(pack);
     QList<const ProductProfile *> found;
     for (const ProductProfile &profile : builtInProfiles()) {
         const auto carbonXml = pack.read(profile.configuration + u"/carbon.xml"_s);
-        const QString name = u"<Name>"_s + profile.versionLine.section(u" v"_s, 0, 0);
-        if (carbonXml && *carbonXml && (*carbonXml)->bytes.contains(name.toUtf8()) &&
+        const QString name = profile.versionLine.section(u" v"_s, 0, 0);
+        if (carbonXml && *carbonXml &&
+            (versionLine.startsWith(name) ||
+             (*carbonXml)->bytes.contains("<Name>" + name.toUtf8())) &&
             (kernel.isEmpty() || profile.kernels.contains(kernel)))
             found.append(&profile);
     }
@@ -171,7 +174,7 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told
         return recognised;
     };
     if (!saysItsVersion(recognised.versionLine)) {
-        const QList<const ProductProfile *> candidates = profilesLike(pack);
+        const QList<const ProductProfile *> candidates = profilesLike(pack, recognised.versionLine);
         recognised.profile = choice(candidates, told, pack.describe(kVersionFile));
         if (recognised.profile != nullptr)
             return recognised;

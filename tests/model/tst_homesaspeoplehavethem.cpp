@@ -321,9 +321,22 @@ private slots:
         }
         QVERIFY2(changed.isEmpty() == made.rule.isEmpty(), qPrintable(changed.join(u'\n')));
     }
+
+    void renamed_server_is_recognised()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
+        homes.edited[0]->files.insert(u"bin/version.txt"_s,
+                                      "WSO2 Identity Server Analytics v5.4.0-SNAPSHOT\n");
+        homes.edit(0, u"repository/conf/carbon.xml"_s, u"<Name>[^<]*"_s, u"<Name>Ours"_s);
+        const Result<RecognisedPack> pack = recognisePack(*homes.edited[0], homes.plan.product);
+        QVERIFY_OK(pack);
+        QVERIFY(pack->profile != nullptr);
+        QCOMPARE(pack->profile->id, homes.plan.product);
+    }
 };
 
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestHomesAsPeopleHaveThem)
+#include "pack/packproduct.h"
 #include "tst_homesaspeoplehavethem.moc"
