@@ -197,9 +197,22 @@ constexpr const char *kSendEvents = QT_TRANSLATE_NOOP("das", "Send events");
 constexpr const char *kSendEventsNote =
     QT_TRANSLATE_NOOP("das", "Enter one of these URLs as the receiver URL in your event publisher. "
                              "Add a user and password that exist on the nodes.");
+// Enterprise Integrator calls its integrator the ESB profile.
+constexpr const char *kFromEsb = QT_TRANSLATE_NOOP("das", "Send events from the ESB");
+constexpr const char *kFromEsbNote = QT_TRANSLATE_NOOP(
+    "das", "On every ESB node, replace this property in "
+           "MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. "
+           "Both are in repository/deployment/server/eventpublishers. Enter a user of the "
+           "analytics nodes there.");
+constexpr const char *kEsbStatistics = QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB");
 constexpr std::array kClients{
     ClientRow{"wso2das-"_L1, kSendEvents, kSendEventsNote, publisherUrls},
     ClientRow{"wso2ei-"_L1, kSendEvents, kSendEventsNote, publisherUrls},
+    ClientRow{"wso2ei-"_L1, kFromEsb, kFromEsbNote, receiverProperty},
+    ClientRow{"wso2ei-"_L1, kEsbStatistics,
+              QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
+                                       "conf/synapse.properties. Then restart the ESB."),
+              flowStatistics},
     ClientRow{"wso2am-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from API Manager"),
               QT_TRANSLATE_NOOP("das",
                                 "On every API Manager node, replace these elements of <Analytics> "
@@ -224,15 +237,8 @@ constexpr std::array kClients{
                   "das", "On every Identity Server node, replace these listeners in "
                          "repository/conf/identity/identity.xml. Then restart Identity Server."),
               loginListeners},
-    ClientRow{"wso2esb-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Send events from the ESB"),
-              QT_TRANSLATE_NOOP(
-                  "das",
-                  "On every ESB node, replace this property in "
-                  "MessageFlowConfigurationPublisher.xml and MessageFlowStatisticsPublisher.xml. "
-                  "Both are in repository/deployment/server/eventpublishers. Enter a user of the "
-                  "analytics nodes there."),
-              receiverProperty},
-    ClientRow{"wso2esb-analytics-"_L1, QT_TRANSLATE_NOOP("das", "Collect statistics in the ESB"),
+    ClientRow{"wso2esb-analytics-"_L1, kFromEsb, kFromEsbNote, receiverProperty},
+    ClientRow{"wso2esb-analytics-"_L1, kEsbStatistics,
               QT_TRANSLATE_NOOP("das", "On every ESB node, replace this line in "
                                        "repository/conf/synapse.properties. Then restart the ESB."),
               flowStatistics},

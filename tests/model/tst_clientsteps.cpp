@@ -40,6 +40,17 @@ class TestClientSteps : public QObject {
     Q_OBJECT
 
 private slots:
+    void integrator_is_told_where_to_send()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
+        QString all;
+        for (const RunbookStep &step : clientSteps(*profileById(plan.product), plan))
+            all += step.note + step.text;
+        QVERIFY(all.contains("MessageFlowStatisticsPublisher.xml"_L1));
+        QVERIFY(all.contains(" conf/synapse.properties"_L1));
+        QVERIFY(all.contains(u"\"receiverURL\">{tcp://%1:7612|"_s.arg(plan.nodes[0].ip)));
+    }
+
     void every_client_gets_its_lines_data()
     {
         QTest::addColumn<QString>("family");
