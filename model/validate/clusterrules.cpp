@@ -247,7 +247,9 @@ void splitBrain(const RuleInput &input, Issues &issues)
 /// (facts: ports, port offset).
 void offsetBelowStock(const RuleInput &input, Issues &issues)
 {
-    const int stock = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
+    if (input.profile == nullptr || input.profile->analyticsFolder().isEmpty())
+        return;
+    const int stock = input.profile->traits.portOffset;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const int offset = input.plan.nodes[i].portOffset;
         if (offset < 0 || offset >= stock)
@@ -308,7 +310,7 @@ constexpr std::array kClusterRules{
     Rule{"pattern.minimum-ha.split-brain", Severity::Hint, splitBrain, "clustering, split brain"},
     Rule{"node.offset.below-stock", Severity::Warning, offsetBelowStock, "ports, port offset"},
     Rule{"cluster.domain.empty", Severity::Error, domainEmpty, "clustering, domain"},
-    Rule{"cluster.domain.blanks", Severity::Error, domainBlanks, "clustering, domain"},
+    Rule{"cluster.domain.blanks", Severity::Warning, domainBlanks, "clustering, domain"},
 };
 
 } // namespace

@@ -87,7 +87,7 @@ void nameShared(const RuleInput &input, Issues &issues)
                    Text::tr("%1 and %2 use the same database, %3")
                        .arg(database(i).key, database(j).key, names[j]),
                    Text::tr("You cannot back up or move them separately."),
-                   useUsualName(database(names[j] == database(j).usualName ? i : j)));
+                   byHand(Text::tr("Use separate databases only for a new cluster")));
     }
 }
 
@@ -108,7 +108,7 @@ constexpr std::array kDatabaseRules{
     Rule{"database.event-store.missing", Severity::Error, eventStoreMissing, "databases, purposes"},
     Rule{"database.embedded", Severity::Error, sharedIsEmbedded, "databases, purposes"},
     Rule{"database.name.invalid", Severity::Error, nameInvalid, "databases, jdbc url"},
-    Rule{"database.name.shared", Severity::Warning, nameShared, "databases, purposes"},
+    Rule{"database.name.shared", Severity::Hint, nameShared, "databases, purposes"},
     Rule{"registry.config-path", Severity::Hint, configPathShared, "registry, config registry"},
 };
 

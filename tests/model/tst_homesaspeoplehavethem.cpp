@@ -333,6 +333,17 @@ private slots:
         QVERIFY(pack->profile != nullptr);
         QCOMPARE(pack->profile->id, homes.plan.product);
     }
+
+    void only_a_pack_with_an_integrator_is_warned_of_its_ports()
+    {
+        for (const QString &product : {u"wso2ei-6.1.1"_s, u"wso2is-analytics-5.5.0"_s}) {
+            ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
+            plan.nodes[0].portOffset = 0;
+            QCOMPARE(std::ranges::count(validate(plan, profileById(product)),
+                                        u"node.offset.below-stock"_s, &Issue::id),
+                     product.startsWith("wso2ei"_L1) ? 1 : 0);
+        }
+    }
 };
 
 } // namespace das
@@ -340,3 +351,4 @@ private slots:
 QTEST_GUILESS_MAIN(das::TestHomesAsPeopleHaveThem)
 #include "pack/packproduct.h"
 #include "tst_homesaspeoplehavethem.moc"
+#include "validate/validate.h"

@@ -192,7 +192,7 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     row("hint pattern.minimum-ha.split-brain pattern", [](ClusterPlan &p) { minimumHa(p); });
     row("error cluster.domain.empty cluster/domain",
         [](ClusterPlan &p) { p.cluster.domain.clear(); });
-    row("error cluster.domain.blanks cluster/domain",
+    row("warning cluster.domain.blanks cluster/domain",
         [](ClusterPlan &p) { p.cluster.domain = u"wso2 qa"_s; });
 
     row("error node.id.invalid nodes/0/id", [](ClusterPlan &p) {
@@ -361,7 +361,7 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         [](ClusterPlan &p) { p.databases.registry = {.isEmbedded = true}; });
     row("error database.name.invalid databases/users/name",
         [](ClusterPlan &p) { p.databases.users.name = u"user`db"_s; });
-    row("warning database.name.shared databases/registry/name",
+    row("hint database.name.shared databases/registry/name",
         [](ClusterPlan &p) { p.databases.registry.name = p.databases.users.name; });
 
     const auto ofApiManager = [](ClusterPlan &p) {
