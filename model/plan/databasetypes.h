@@ -90,6 +90,8 @@ struct DatabaseType {
     /// Its driver signs in as the URL says, whatever the datasource says (facts: databases,
     /// sign-in).
     bool obeysUrlAccount = false;
+    /// What names further hosts in its URLs; empty: they are a list.
+    QLatin1StringView failover = {};
 };
 
 std::span<const DatabaseType> databaseTypes();

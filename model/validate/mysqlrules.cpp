@@ -107,6 +107,28 @@ void hostInvalid(const Server &at)
            Text::tr("Enter a host name or an IP address, without a port."), fix);
 }
 
+/// Only the URLs of MySQL and PostgreSQL take a list (facts: databases, several hosts).
+void hostsDropped(const Server &at)
+{
+    const QList<DatabaseHost> hosts = hostsOf(at.connection);
+    if (hosts.size() > 1 && at.connection.url.isEmpty() && !at.connection.type->failover.isEmpty())
+        at.add("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
+               byHand(Text::tr("Enter one host, or a JDBC URL with %1")
+                          .arg(at.connection.type->failover)));
+}
+
+/// From 10.2 on, Microsoft's driver refuses the certificate that SQL Server comes with (facts:
+/// databases, sql server).
+void encryptionUnset(const Server &at)
+{
+    const DatabaseConnection &connection = at.connection;
+    if (connection.type->name != "sqlserver"_L1 || at.driver().version < QVersionNumber(10, 2) ||
+        !needsHost(at) || jdbcUrl(connection, {}).contains("encrypt="_L1, Qt::CaseInsensitive))
+        return;
+    at.add("urlOptions"_L1, Text::tr("%1 rejects self-signed certificates").arg(at.driver().name()),
+           {}, byHand(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));
+}
+
 void hostLoopback(const Server &at)
 {
     QSet<QString> machines;
@@ -360,6 +382,10 @@ constexpr std::array kMySqlRules{
     Rule{"mysql.host.invalid", Severity::Error, eachConnection<hostInvalid>, "databases, jdbc url"},
     Rule{"mysql.host.loopback", Severity::Error, eachConnection<hostLoopback>,
          "databases, jdbc url"},
+    Rule{"database.host.several", Severity::Error, eachConnection<hostsDropped>,
+         "databases, several hosts"},
+    Rule{"database.encryption.unset", Severity::Warning, eachConnection<encryptionUnset>,
+         "databases, sql server"},
     Rule{"mysql.port.range", Severity::Error, eachConnection<portRange>, "databases, jdbc url"},
     Rule{"mysql.user.missing", Severity::Error, eachConnection<userMissing>, "databases, sign-in"},
     Rule{"mysql.url-options.secret", Severity::Error, eachConnection<optionsSecret>,

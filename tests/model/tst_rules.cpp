@@ -342,6 +342,18 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     row("error database.url.secret databases/users/url", [](ClusterPlan &p) {
         p.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
     });
+    const auto onSqlServer = [](ClusterPlan &p) {
+        changeType(p.connection(), *databaseTypeOf(u"jdbc:sqlserver:"_s));
+        p.connection().driverJar = u"/srv/mssql-jdbc-12.10.1.jre8.jar"_s;
+    };
+    row("error database.host.several connections/main/host", [=](ClusterPlan &p) {
+        onSqlServer(p);
+        p.connection().host = u"db1,db2"_s;
+    });
+    row("warning database.encryption.unset connections/main/urlOptions", [=](ClusterPlan &p) {
+        onSqlServer(p);
+        p.connection().urlOptions.clear();
+    });
     row("error database.service.missing connections/main/service", [](ClusterPlan &p) {
         changeType(p.connection(),
                    *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));
