@@ -82,8 +82,10 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
                      "    echo >&2\n"
                      "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
     const ClusterPlan all = withServersOfUrls(plan);
-    for (const DatabaseConnection &connection : all.connections)
-        script += onServer(profile, onlyOn(all, connection), databasesFile(all, connection));
+    for (const DatabaseConnection &connection : all.connections) {
+        if (unsupportedScheme(all, connection).isEmpty())
+            script += onServer(profile, onlyOn(all, connection), databasesFile(all, connection));
+    }
     return script;
 }
 

@@ -191,8 +191,11 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.copies = copiesOfDataSources(pack, profile);
     survey.mail = mailOf(pack, profile);
     lookAtSecrets(pack, profile, survey);
+    for (const QString &name : pack.fileNames(profile.driverFolder)) {
+        if (const DatabaseType *type = databaseTypeOfJar(name))
+            survey.drivers.insert(type->name, name);
+    }
     // Named as in puppet-das (facts: subversion, client libraries).
-    survey.driver = jarIn(pack, profile.driverFolder, defaultDatabaseType().jar);
     survey.svnKit = jarIn(pack, profile.bundleFolder, "svnkit"_L1);
     survey.trilead = jarIn(pack, profile.driverFolder, "trilead"_L1);
     return survey;

@@ -51,8 +51,9 @@ struct PackSurvey {
     bool hasStockAdministrator = false; ///< whose password is that of every pack
     bool hasStockKeyPassword = false;
     std::optional<ServerCertificate> certificate;
-    QString driver; ///< the Connector/J jar, where the version looks for it
-    QString svnKit; ///< the same for the Subversion client
+    /// The JDBC drivers where the version looks for them, by DatabaseType::name.
+    QMap<QString, QString> drivers;
+    QString svnKit; ///< the jar of the Subversion client
     QString trilead;
 
     bool operator==(const PackSurvey &) const = default;

@@ -53,6 +53,39 @@ ClusterPlan withServersOfUrls(const ClusterPlan &plan)
     return all;
 }
 
+QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection)
+{
+    QString scheme;
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const Database &database = plan.databases.*shared.member;
+        if (!shared.counts(plan) || plan.connectionOf(database).name != connection.name)
+            continue;
+        const QString url = jdbcUrl(plan, database);
+        if (databaseTypeOf(url) != nullptr || !url.startsWith("jdbc:"_L1))
+            return {};
+        scheme = url.section(u':', 0, 1);
+    }
+    return scheme;
+}
+
+QList<DatabaseConnection> withoutDriver(const ClusterPlan &plan)
+{
+    QStringList served;
+    for (const DatabaseConnection &connection : plan.connections) {
+        if (!connection.driverJar.isEmpty())
+            served.append(connection.type->name);
+    }
+    QList<DatabaseConnection> connections;
+    for (const DatabaseConnection &connection : plan.connections) {
+        if (served.contains(connection.type->name) ||
+            !unsupportedScheme(plan, connection).isEmpty())
+            continue;
+        served.append(connection.type->name);
+        connections.append(connection);
+    }
+    return connections;
+}
+
 QString placeOf(const DatabaseConnection &connection)
 {
     return connection.host.isEmpty() && !connection.url.isEmpty()

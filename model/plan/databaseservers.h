@@ -8,6 +8,13 @@ namespace das {
 /// and each connection says the host of its URL. Configurations are made of the plan itself.
 ClusterPlan withServersOfUrls(const ClusterPlan &plan);
 
+/// "jdbc:db2" where a connection only has URLs of a kind of server that is not supported; else
+/// empty.
+QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
+
+/// The first connection of each supported kind of server for which the plan has no driver.
+QList<DatabaseConnection> withoutDriver(const ClusterPlan &plan);
+
 /// "db1, port 3306", or the URL where that names no host.
 QString placeOf(const DatabaseConnection &connection);
 

@@ -254,6 +254,16 @@ const DatabaseType &defaultDatabaseType()
     return databaseTypes().front();
 }
 
+const DatabaseType *databaseTypeOfJar(const QString &name)
+{
+    // Microsoft's driver had that name before version 6.1.
+    const QString modern = name.toLower().replace("sqljdbc"_L1, "mssql-jdbc"_L1);
+    const auto *found = std::ranges::find_if(kTypes, [&modern](const DatabaseType &type) {
+        return modern.startsWith(type.jar) && modern.endsWith(".jar"_L1);
+    });
+    return found == kTypes.end() ? nullptr : found;
+}
+
 bool isMySql(const DatabaseType &type)
 {
     return type.name == defaultDatabaseType().name; // plugins have a table of their own

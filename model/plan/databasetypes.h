@@ -104,6 +104,8 @@ bool isMySql(const DatabaseType &type);
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database);
 /// The kind of server that a JDBC URL is for; nullptr for one that is not known.
 const DatabaseType *databaseTypeOf(const QString &url);
+/// The kind of server whose driver has that file name; nullptr for other files.
+const DatabaseType *databaseTypeOfJar(const QString &name);
 /// The parts of a JDBC URL of any known kind, where it has no more than these.
 std::optional<DatabaseUrl> readJdbcUrl(const QString &url);
 /// Whether both URLs lead to one database in the same way, whoever signs in.

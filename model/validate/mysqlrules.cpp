@@ -1,5 +1,6 @@
 #include "home/datasources.h"
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"
@@ -48,7 +49,7 @@ template <void (*check)(const Server &at)>
 void eachMySql(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections)
-        if (isMySql(*connection.type))
+        if (isMySql(*connection.type) && unsupportedScheme(input.plan, connection).isEmpty())
             check({input, connection, issues});
 }
 
@@ -75,6 +76,13 @@ Fix useClass(const Server &at, QLatin1StringView name)
 {
     return at.fix(Text::tr("Use %1").arg(name),
                   [name](DatabaseConnection &changed) { changed.driverClass = name; });
+}
+
+void kindUnsupported(const Server &at)
+{
+    if (const QString scheme = unsupportedScheme(at.input.plan, at.connection); !scheme.isEmpty())
+        at.add("type"_L1, Text::tr("DAS Setup does not manage %1 databases").arg(scheme), {},
+               byHand(Text::tr("Create their tables and add their driver by hand")));
 }
 
 void hostMissing(const Server &at)
@@ -348,7 +356,7 @@ void classNotInJar(const Server &at)
 
 void jarMissing(const Server &at)
 {
-    if (at.connection.driverJar.isEmpty() && !at.input.knowsJars())
+    if (withoutDriver(at.input.plan).contains(at.connection) && !at.input.knowsJars())
         at.add(
             "driverJar"_L1, Text::tr("The %1 driver is missing").arg(at.connection.type->driver),
             Text::tr(
@@ -386,6 +394,8 @@ constexpr std::array kMySqlRules{
          "databases, several hosts"},
     Rule{"database.encryption.unset", Severity::Warning, eachConnection<encryptionUnset>,
          "databases, sql server"},
+    Rule{"database.unsupported", Severity::Hint, eachConnection<kindUnsupported>,
+         "databases, servers"},
     Rule{"mysql.port.range", Severity::Error, eachConnection<portRange>, "databases, jdbc url"},
     Rule{"mysql.user.missing", Severity::Error, eachConnection<userMissing>, "databases, sign-in"},
     Rule{"mysql.url-options.secret", Severity::Error, eachConnection<optionsSecret>,

@@ -1,4 +1,5 @@
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "profile/profilecatalog.h"
 #include "support/text.h"
 #include "validate/rules.h"
@@ -273,12 +274,11 @@ QList<Lack> lacksOf(const RuleInput &input, const std::vector<SurveyedPack> &pac
     return lacks;
 }
 
-void driverMissing(const RuleInput &input, Issues &issues)
+void driverMissing(const RuleInput &input, const DatabaseConnection &connection, Issues &issues)
 {
-    const DatabaseConnection &connection = input.plan.connection();
     const std::vector<SurveyedPack> packs = packsOf(input);
     const auto driverOf = [&](const SurveyedPack &pack) {
-        const bool isThere = !connection.driverJar.isEmpty() || !pack.survey.driver.isEmpty();
+        const bool isThere = pack.survey.drivers.contains(connection.type->name);
         return isThere ? QString() : QString(connection.type->title);
     };
     for (const Lack &lack : lacksOf(input, packs, driverOf)) {
@@ -291,6 +291,12 @@ void driverMissing(const RuleInput &input, Issues &issues)
                 .arg(connection.type->jar, input.profile->driverFolder),
             driverFix(input, connection));
     }
+}
+
+void driversMissing(const RuleInput &input, Issues &issues)
+{
+    for (const DatabaseConnection &connection : withoutDriver(input.plan))
+        driverMissing(input, connection, issues);
 }
 
 /// SVNKit is a bundle, Trilead a library (facts: subversion, client libraries). An `svn` on the
@@ -330,7 +336,7 @@ constexpr std::array kPackRules{
     Rule{"pack.datasources", Severity::Warning, copiesOfDataSources, "files, datasource files"},
     Rule{"pack.mail", Severity::Warning, mailDiffers, "event processing, alerts"},
     Rule{"pack.configured", Severity::Warning, configured, "versions, product packs"},
-    Rule{"pack.driver", Severity::Warning, driverMissing, "databases, drivers"},
+    Rule{"pack.driver", Severity::Warning, driversMissing, "databases, drivers"},
     Rule{"pack.svn-client", Severity::Warning, svnClientMissing, "subversion, client libraries"},
 };
 

@@ -52,7 +52,7 @@ PackSurvey goodSurvey()
 {
     PackSurvey survey;
     survey.productId = kNewest;
-    survey.driver = u"mysql-connector-java-5.1.49-bin.jar"_s;
+    survey.drivers = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
     survey.svnKit = u"svnkit-all-1.8.7.wso2v1.jar"_s;
     survey.trilead = u"trilead-ssh2-1.0.0-build215.jar"_s;
     return survey;
@@ -281,7 +281,7 @@ void TestPackRules::jarsAreLookedForWhereTheVersionWantsThem()
                                            {profile.bundleFolder + svnKit, "j"},
                                            {profile.driverFolder + trilead, "j"}})
                                      .survey(profile.id);
-        QCOMPARE(u'/' + right.driver, driver);
+        QCOMPARE(u'/' + right.drivers.value(u"mysql"_s), driver);
         QCOMPARE(u'/' + right.svnKit, svnKit);
         QCOMPARE(u'/' + right.trilead, trilead);
         const PackSurvey wrong = FakePack({{profile.bundleFolder + driver, "j"},
@@ -289,7 +289,7 @@ void TestPackRules::jarsAreLookedForWhereTheVersionWantsThem()
                                            {profile.bundleFolder + trilead, "j"},
                                            {profile.driverFolder + driver + u".txt"_s, "j"}})
                                      .survey(profile.id);
-        QCOMPARE(wrong.driver + wrong.svnKit + wrong.trilead, QString());
+        QCOMPARE(wrong.drivers.value(u"mysql"_s) + wrong.svnKit + wrong.trilead, QString());
     }
 }
 
@@ -419,23 +419,29 @@ void TestPackRules::aIssueForEachTrace_data()
     row("pack with a bundle", {u"warning pack.configured source"_s}, u"das-setup"_s,
         [](ClusterPlan &, PackSurveys &packs) { packs.source->holdsBundle = true; });
     row("no driver", {u"warning pack.driver connections/main/driverJar"_s}, u"no MySQL driver"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->driver.clear(); });
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->drivers.clear(); });
     row("driver in the plan", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {
-        packs.source->driver.clear();
+        packs.source->drivers.clear();
         p.connection().driverJar = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     });
+    row("the driver of another server", {u"warning pack.driver connections/second/driverJar"_s},
+        u"no PostgreSQL driver"_s, [](ClusterPlan &p, PackSurveys &) {
+            p.connections.append(p.connection());
+            p.connections.last().name = p.databases.metrics.connection = u"second"_s;
+            changeType(p.connections.last(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+        });
     row("no driver in a home", {u"warning pack.driver nodes/3/home"_s}, u"evaluation2"_s,
-        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 3).driver.clear(); });
+        [home](ClusterPlan &p, PackSurveys &packs) { home(p, packs, 3).drivers.clear(); });
     row("no driver in several homes is told once",
         {u"warning pack.driver connections/main/driverJar"_s},
         u"The installation folders of intake1, evaluation2 have no MySQL driver"_s,
         [home](ClusterPlan &p, PackSurveys &packs) {
-            home(p, packs, 0).driver.clear();
-            home(p, packs, 3).driver.clear();
+            home(p, packs, 0).drivers.clear();
+            home(p, packs, 3).drivers.clear();
         });
     row("all homes have the driver that the pack lacks", {}, {},
         [home](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->driver.clear();
+            packs.source->drivers.clear();
             for (qsizetype i = 0; i < p.nodes.size(); ++i)
                 home(p, packs, i);
         });

@@ -354,6 +354,11 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         onSqlServer(p);
         p.connection().urlOptions.clear();
     });
+    row("hint database.unsupported connections/main/type", [](ClusterPlan &p) {
+        p.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
+        p.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
+        p.connection().driverJar.clear();
+    });
     row("error database.service.missing connections/main/service", [](ClusterPlan &p) {
         changeType(p.connection(),
                    *std::ranges::find(databaseTypes(), "oracle"_L1, &DatabaseType::name));

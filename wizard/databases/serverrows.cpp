@@ -267,7 +267,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
         return tr("JDBC driver %1, in %2").arg(jar.fileName(), jar.dir().dirName());
     }
     const std::optional<PackSurvey> &pack = m_session.packs().source;
-    if (isMySql(*connection.type) && pack && !pack->driver.isEmpty())
+    if (pack && pack->drivers.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
     const QString artifact = connection.type->artifact;
     return tr("No JDBC driver. Recommended: %1")

@@ -34,9 +34,9 @@ QList<PackFact> jarFacts(const PackSurvey &survey)
 {
     const QString svnClient = survey.svnKit + u", "_s + survey.trilead;
     return {{PackInspectionTexts::tr("MySQL driver"),
-             survey.driver.isEmpty()
+             !survey.drivers.contains(defaultDatabaseType().name)
                  ? PackInspectionTexts::tr("not included; choose it on the Databases page")
-                 : survey.driver},
+                 : survey.drivers.value(defaultDatabaseType().name)},
             {PackInspectionTexts::tr("SVN client libraries"),
              survey.svnKit.isEmpty() || survey.trilead.isEmpty()
                  ? PackInspectionTexts::tr(
