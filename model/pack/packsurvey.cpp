@@ -95,6 +95,29 @@ QList<DataSourcesCopy> copiesOfDataSources(const PackSource &pack, const Product
     return copies;
 }
 
+QStringList sectionsWithoutInsert(const PackSource &pack, const ProductProfile &profile)
+{
+    const QString path = profile.configuration + u"/analytics/rdbms-config.xml"_s;
+    const Result<SourceText> source =
+        decodeDocument(DocumentKind::Xml, bytesOf(pack, path).value_or(QByteArray()), path);
+    const Result<XmlIndex> index =
+        source.and_then([](const SourceText &text) { return XmlIndex::build(text); });
+    if (!index)
+        return {};
+    const auto find = [&index](const QString &below) {
+        return index->find(*parseXmlPath(QString(u"/rdbms-configuration/database"_s + below)));
+    };
+    QList<int> sections = find({});
+    for (const int query : find(u"/recordMergeQuery"_s) + find(u"/recordInsertQuery"_s))
+        sections.removeAll(index->element(query).parent);
+    QStringList names;
+    for (const int section : std::as_const(sections)) {
+        if (const XmlAttribute *name = index->element(section).attribute(u"name"_s))
+            names.append(name->value);
+    }
+    return names;
+}
+
 /// The first jar of the folder whose name begins with `prefix`.
 QString jarIn(const PackSource &pack, const QString &folder, QLatin1StringView prefix)
 {
@@ -189,6 +212,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     if (profile.traits.hazelcastXml && holds(pack, hazelcastXml))
         survey.hazelcastXml = hazelcastXml;
     survey.copies = copiesOfDataSources(pack, profile);
+    survey.withoutInsert = sectionsWithoutInsert(pack, profile);
     survey.mail = mailOf(pack, profile);
     lookAtSecrets(pack, profile, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {

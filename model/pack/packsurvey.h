@@ -46,6 +46,7 @@ struct PackSurvey {
     bool isRunning = false;          ///< a process of this machine has that id
     QString hazelcastXml;            ///< its path, where the version reads it
     QList<DataSourcesCopy> copies;   ///< of datasources
+    QStringList withoutInsert;       ///< sections of rdbms-config.xml that cannot write a record
     /// Who sends e-mails, and by which server: "das@a.example, smtp.a.example"; empty as it comes.
     QString mail;
     bool hasStockAdministrator = false; ///< whose password is that of every pack

@@ -184,6 +184,35 @@ void copiesOfDataSources(const RuleInput &input, Issues &issues)
                     "Remove it, or rename it so that it does not end in -datasources.xml")));
 }
 
+void storeQueriesMissing(const RuleInput &input, Issues &issues)
+{
+    const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
+    for (const SurveyedPack &pack : packsOf(input))
+        if (!pack.survey.withoutInsert.filter(server, Qt::CaseInsensitive).isEmpty())
+            issues.add(
+                pack.where,
+                u"%1: %2"_s.arg(
+                    pack.name,
+                    Text::tr(
+                        "recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml")),
+                {},
+                byHand(Text::tr("Compare rdbms-config.xml with the original file. It may be from "
+                                "an older version")));
+}
+
+/// A pack has the scheme multicast and the one member 127.0.0.1 (facts: clustering, members).
+void membershipUnknown(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.cluster.membership != Membership::Keep)
+        return;
+    for (const SurveyedPack &pack : packsOf(input))
+        if (pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
+            issues.add(
+                pack.where, Text::tr("%1 lacks the cluster's membership settings").arg(pack.name),
+                Text::tr("The plan keeps those of each node. A new node would not join."),
+                byHand(Text::tr("Copy the clustering section of axis2.xml from a running node")));
+}
+
 /// Either receiver may become the active one, which sends the alerts (facts: event processing,
 /// alerts).
 void mailDiffers(const RuleInput &input, Issues &issues)
@@ -334,6 +363,8 @@ constexpr std::array kPackRules{
     Rule{"pack.pid", Severity::Warning, processId, "launcher, process id"},
     Rule{"pack.hazelcast", Severity::Warning, hazelcastXml, "clustering, hazelcast.xml"},
     Rule{"pack.datasources", Severity::Warning, copiesOfDataSources, "files, datasource files"},
+    Rule{"pack.store-queries", Severity::Warning, storeQueriesMissing, "databases, older settings"},
+    Rule{"pack.membership", Severity::Warning, membershipUnknown, "clustering, members"},
     Rule{"pack.mail", Severity::Warning, mailDiffers, "event processing, alerts"},
     Rule{"pack.configured", Severity::Warning, configured, "versions, product packs"},
     Rule{"pack.driver", Severity::Warning, driversMissing, "databases, drivers"},

@@ -396,6 +396,17 @@ void TestPackRules::aIssueForEachTrace_data()
             home(p, packs, 1).certificate = {now.addDays(-1), false};
             home(p, packs, 2).certificate = {now.addDays(80), false};
         });
+    row("older store queries", {u"warning pack.store-queries source"_s}, u"recordMergeQuery"_s,
+        [](ClusterPlan &, PackSurveys &packs) {
+            const FakePack pack({{kConfiguration + u"analytics/rdbms-config.xml"_s,
+                                  "<rdbms-configuration><database "
+                                  "name='h2'><recordMergeQuery/></database><database "
+                                  "name='mysql'/></rdbms-configuration>"}});
+            packs.source->withoutInsert = pack.survey(kNewest).withoutInsert;
+            QCOMPARE(packs.source->withoutInsert, {u"mysql"_s});
+        });
+    row("a scheme that only the nodes have", {u"warning pack.membership source"_s}, u"membership"_s,
+        [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::Keep; });
     row("hazelcast.xml",
         {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
         u"hazelcast.xml"_s, [home](ClusterPlan &p, PackSurveys &packs) {
