@@ -104,7 +104,7 @@ void checkMembers(const ClusterPlan &plan, const QSet<QString> &endpoints, qsize
     QSet<QString> listed;
     for (const Member &member : home.members) {
         listed.insert(member.endpoint);
-        if (endpoints.contains(member.endpoint))
+        if (endpoints.contains(member.endpoint) || member.endpoint == notes.quorumMember)
             continue;
         const bool isLoopback =
             member.endpoint.startsWith("127."_L1) || member.endpoint.startsWith("localhost:"_L1);
@@ -161,7 +161,7 @@ void checkCluster(ClusterPlan &plan, ImportNotes &notes)
     for (const qsizetype i : notes.configured())
         endpoints.insert(endpointOf(plan.nodes[i]));
     plan.cluster.wellKnownMembers = wellKnownRole(plan, notes);
-    if (haveOwnScheme(notes))
+    if (haveOwnScheme(notes) || !notes.quorumMember.isEmpty())
         plan.cluster.membership = Membership::Keep;
     for (const qsizetype i : notes.configured())
         checkMembers(plan, endpoints, i, notes);

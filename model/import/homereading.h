@@ -76,6 +76,7 @@ struct ImportNotes {
     QSet<QStringList> causes; ///< of disagreements that are told
     QList<HomeSetting> settings;
     QSet<QString> endpoints = {}; ///< of members: each node lists the same ones
+    QString quorumMember = {};    ///< endpoint of a member that is not a node of the plan
 
     /// Notes it once for each place. Ask for one node after the other.
     void see(qsizetype node, const QString &key, const HomeValue &value, const QString &of = {});

@@ -124,6 +124,77 @@ void addRules(const ClusterPlan &plan, ImportNotes &notes)
     notes.issues.append(found);
 }
 
+/// What a cluster would need is no fault of a server that runs alone.
+void keepIssuesOfOneServer(ImportNotes &notes)
+{
+    notes.issues.removeIf([](const Issue &issue) {
+        return !isPackRule(issue.id) && !issue.id.startsWith("import.datasource."_L1) &&
+               !issue.id.startsWith("import.file."_L1) && !issue.id.endsWith(".twice"_L1);
+    });
+    const HomeReading &home = notes.homes.first();
+    notes.addIssue(0, home.at("clustering.enable"_L1).place,
+                   {"import.standalone",
+                    Text::tr("%1 is a standalone server").arg(home.id),
+                    {},
+                    Text::tr("To create a cluster, add a second node"),
+                    Severity::Hint});
+}
+
+/// At most one of the first two nodes is without it (facts: clustering, split brain).
+bool hasStaticQuorum(const OpenedHomes &opened)
+{
+    const auto isOn = [&opened](const OpenedHome &home) {
+        const Result<HomeFiles> files = HomeFiles::load(*home.pack, *opened.profile);
+        return files &&
+               files->value(u"analytics/analytics-config.xml"_s,
+                            u"/analytics-dataservice-configuration/static-quorum/@enabled"_s)
+                       .text == "true"_L1;
+    };
+    return opened.homes.size() > 2 && (isOn(opened.homes[0]) || isOn(opened.homes[1]));
+}
+
+/// "host:port" of a member that shares no database, and so only counts for the quorum; else empty.
+QString quorumEndpoint(const PackSource &pack, const ProductProfile &profile)
+{
+    const Result<HomeFiles> files = HomeFiles::load(pack, profile);
+    const auto isOnServer = [](const DataSource &source) {
+        return !source.url.text.startsWith("jdbc:h2:"_L1);
+    };
+    if (!files || std::ranges::any_of(dataSourcesOf(*files), isOnServer))
+        return {};
+    const HomeValues values = readBack(*files, profile, stockNames(profile));
+    return isClustered(values) ? values.value(u"clustering.host"_s).text.trimmed() + u':' +
+                                     values.value(u"clustering.port"_s).text.trimmed()
+                               : QString();
+}
+
+/// The homes that become nodes of the plan. Members that only count stay out of it, and stay
+/// members: as nodes they would be given a part of the index.
+QList<const OpenedHome *> homesOfNodes(const OpenedHomes &opened, ImportNotes &notes)
+{
+    const bool hasQuorum = hasStaticQuorum(opened);
+    QList<const OpenedHome *> homes;
+    for (const OpenedHome &home : opened.homes) {
+        const QString endpoint = hasQuorum && notes.quorumMember.isEmpty()
+                                     ? quorumEndpoint(*home.pack, *opened.profile)
+                                     : QString();
+        if (endpoint.isEmpty()) {
+            homes.append(&home);
+            continue;
+        }
+        notes.quorumMember = endpoint;
+        notes.find(
+            {.id = u"import.member.quorum"_s,
+             .severity = Severity::Hint,
+             .where = u"nodes"_s,
+             .message = Text::tr("%1 only counts for the quorum").arg(endpoint),
+             .detail = Text::tr("DAS Setup does not change this server or the member lists."),
+             .fix = {Text::tr("Nothing to do")},
+             .place = {home.path, 0}});
+    }
+    return homes;
+}
+
 } // namespace
 
 tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
@@ -154,16 +225,15 @@ tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
 Result<ImportedCluster> importHomes(const OpenedHomes &opened)
 {
     QList<HomeReading> homes;
-    for (const OpenedHome &home : opened.homes) {
-        homes.emplaceBack();
-        homes.last().home = home.path;
-    }
+    ImportNotes notes{*opened.profile, homes, {}, {}, {}, {}, {}};
+    const QList<const OpenedHome *> ofNodes = homesOfNodes(opened, notes);
+    for (const OpenedHome *home : ofNodes)
+        homes.emplaceBack().home = home->path;
     nameNodes(homes);
     ClusterPlan plan;
     plan.product = opened.profile->id;
-    ImportNotes notes{*opened.profile, homes, {}, {}, {}, {}, {}};
     for (qsizetype i = 0; i < homes.size(); ++i) {
-        const PackSource &pack = *opened.homes[std::size_t(i)].pack;
+        const PackSource &pack = *ofNodes[i]->pack;
         if (const Result<> read = readHome(pack, homes[i], plan, notes); !read)
             return tl::unexpected(read.error());
     }
@@ -179,6 +249,9 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     if (!notes.configured().isEmpty())
         addRules(plan, notes);
     findChanges(plan, notes);
+    if (homes.size() == 1 && !homes.first().isStock && !homes.first().isHaWorker &&
+        !isClustered(homes.first().values))
+        keepIssuesOfOneServer(notes);
     findSettings(notes);
     std::ranges::stable_sort(notes.issues, std::ranges::greater{}, &Issue::severity);
     return ImportedCluster{std::move(plan), std::move(notes.issues), std::move(notes.settings)};

@@ -344,6 +344,51 @@ private slots:
                      product.startsWith("wso2ei"_L1) ? 1 : 0);
         }
     }
+
+    void standalone_server_has_no_error()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        homes.edited[0]->files.remove(u"repository/conf/axis2/axis2.xml"_s);
+        homes.opened.homes.pop_back();
+        // With HA mode it is a member whose clustering was forgotten.
+        QVERIFY(!textsOf(*importHomes(homes.opened), Severity::Error).isEmpty());
+        homes.edited[0]->files.remove(u"repository/conf/event-processor.xml"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
+        QCOMPARE(textsOf(*imported, Severity::Hint).filter(u"import."_s),
+                 {u"import.standalone: node1 is a standalone server"_s});
+    }
+
+    void member_that_only_counts_is_left_alone()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
+        NodePlan third = plan.nodes.last();
+        third.id = u"third"_s;
+        third.ip = u"192.0.2.23"_s;
+        third.home = u"/srv/third"_s;
+        plan.nodes.append(third);
+        Homes homes(plan, u"with a third"_s);
+        const QString axis2 = u"repository/conf/axis2/axis2.xml"_s;
+        homes.edited[2]->files = {{axis2, homes.bytes(2, axis2)}};
+        QCOMPARE(importHomes(homes.opened)->plan.nodes.size(), 3); // it may be half configured
+
+        for (const qsizetype node : {0, 1})
+            homes.edit(
+                node, u"repository/conf/analytics/analytics-config.xml"_s,
+                u"(?s)<static-quorum.*</static-quorum>|(?=</analytics-dataservice-configuration>)"_s,
+                u"<static-quorum enabled=\"true\"/>"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
+        QCOMPARE(imported->plan.nodes.size(), 2);
+        const Result<NodeChanges> changes =
+            computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
+                           test::kHomeSecrets, *homes.edited[0]);
+        QVERIFY_OK(changes);
+        for (const FileChange &file : changes->files)
+            QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));
+    }
 };
 
 } // namespace das
