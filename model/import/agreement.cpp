@@ -48,7 +48,7 @@ constexpr std::array kSharedRows{
     SharedRow{"eventStore/dfsDataDir"_L1, "import.hdfs.folder",
               QT_TRANSLATE_NOOP("das", "the HDFS data folder")},
     SharedRow{"deploymentSync/kind"_L1, "import.sync",
-              QT_TRANSLATE_NOOP("das", "Enabled of the deployment synchronizer"),
+              QT_TRANSLATE_NOOP("das", "the use of the deployment synchronizer"),
               "sync.enabled"_L1},
     SharedRow{"deploymentSync/url"_L1, "import.sync.url",
               QT_TRANSLATE_NOOP("das", "the Subversion repository"), "sync.url"_L1,

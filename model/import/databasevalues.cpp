@@ -39,7 +39,8 @@ Fault embedded(const QString &id, const QString &source, bool isShared)
             Text::tr("%1: %2 is an H2 file on that node only").arg(id, source),
             isShared ? Text::tr("Other nodes cannot read it.")
                      : Text::tr("It works, but is lost with the node."),
-            Text::tr("Use a MySQL database"), isShared ? Severity::Error : Severity::Warning};
+            Text::tr("Use a database on the server"),
+            isShared ? Severity::Error : Severity::Warning};
 }
 
 /// The guides have "[MySQL DB url]:[port]" there. An IPv6 address has no such letters.
