@@ -49,6 +49,7 @@ set(sources
     profile/profilereader.cpp
     profile/startline.cpp
     pack/archives.cpp
+    pack/jardownloads.cpp
     pack/jars.cpp
     pack/packpath.cpp
     pack/packproduct.cpp

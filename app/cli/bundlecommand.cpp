@@ -5,15 +5,35 @@
 #include "cli/secretsource.h"
 #include "export/bundle.h"
 #include "export/wholepack.h"
+#include "pack/jardownloads.h"
 #include "support/text.h"
 
 namespace das {
 
 namespace {
 
+/// Only for this run: the plan file stays as it is.
+Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interruption &interruption,
+                   const CommandContext &context)
+{
+    const QList<JarSurvey> around = surveyJars({}).around;
+    for (const JarSource &jar : missingJars(plan, packs)) {
+        Result<QString> path = downloadJar(jar, [&] { return interruption.isAsked(); });
+        const auto downloaded = std::ranges::find(around, QString(jar.name), &JarSurvey::name);
+        if (!path && jar.artifact.isEmpty() && downloaded != around.end())
+            path = downloaded->path;
+        if (!path)
+            return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
+                            .arg(path.error().text(), jar.page));
+        context.message(*path);
+        useJar(plan, *path);
+    }
+    return {};
+}
+
 void runBundle(const CommandArguments &arguments, CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
     if (!loaded || !isSound(*loaded, context))
         return;
     const QString source = loaded->resolved(loaded->plan.source);
@@ -25,17 +45,22 @@ void runBundle(const CommandArguments &arguments, CommandContext &context)
                     context, furtherSecrets(loaded->plan));
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
-    const ClusterWork work = loaded->work(*secrets);
-    const std::optional<PackSurveys> packs = surveyPacks(startsFromSource(work), *loaded, context);
+    const std::optional<PackSurveys> packs =
+        surveyPacks(startsFromSource(loaded->work({})), *loaded, context);
     if (!packs)
         return;
-    warnOfPacks(*loaded, *packs, context);
     const Interruption interruption;
+    if (arguments.flag(u"--fetch-jars"_s)) {
+        if (const Result<> fetched = fetchJars(loaded->plan, *packs, interruption, context);
+            !fetched)
+            return context.stop(ExitFailure, fetched.error());
+    }
+    warnOfPacks(*loaded, *packs, context);
     const auto shouldContinue = [&](int /*done*/, int /*total*/, const QString & /*nodeId*/) {
         return !interruption.isAsked();
     };
     const Result<WrittenExport> written =
-        writeBundles(work, arguments.text(u"--out"_s), shouldContinue,
+        writeBundles(loaded->work(*secrets), arguments.text(u"--out"_s), shouldContinue,
                      isFull ? BundleKind::WholePack : BundleKind::ChangedFiles);
     if (!written && interruption.isAsked())
         return context.stop(ExitFailure, written.error());
@@ -60,6 +85,8 @@ Command bundleCommand()
               Text::tr("The output folder. It is created if it is missing"), u"DIR"_s},
              {u"--full"_s, OptionKind::Flag,
               Text::tr("Includes the whole product pack, which must be a zip")},
+             {u"--fetch-jars"_s, OptionKind::Flag,
+              Text::tr("Downloads missing jars with Maven and includes them")},
              secretsOption()},
             runBundle};
 }

@@ -53,7 +53,7 @@ auto rankOf(const JarSurvey &jar)
 /// The paths of all that look like one of our kinds.
 QStringList jarsAround(const JarPlaces &places)
 {
-    QStringList folders{u"/usr/share/java"_s,
+    QStringList folders{jarFolder(), u"/usr/share/java"_s,
                         QStandardPaths::writableLocation(QStandardPaths::DownloadLocation)};
     if (!places.source.isEmpty())
         folders.prepend(QFileInfo(places.source).absolutePath());
@@ -66,7 +66,11 @@ QStringList jarsAround(const JarPlaces &places)
     }
     QStringList paths;
     const auto add = [&paths](const QString &path) {
-        if (jarNamed(path).kind != JarKind::Other && !paths.contains(path))
+        const JarSurvey jar = jarNamed(path);
+        const DatabaseType *type = databaseTypeOfJar(jar.name());
+        // Other versions of those drivers may need a newer Java.
+        const bool isRecommended = type != nullptr && jar.name() == type->download.name;
+        if ((jar.kind != JarKind::Other || isRecommended) && !paths.contains(path))
             paths.append(path);
     };
     for (const QString &folder : std::as_const(folders)) {
@@ -83,6 +87,12 @@ QStringList jarsAround(const JarPlaces &places)
 }
 
 } // namespace
+
+QString jarFolder()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+           u"/das-setup/jars"_s;
+}
 
 QString JarSurvey::name() const
 {

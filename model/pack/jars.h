@@ -1,5 +1,7 @@
 #pragma once
 
+#include "plan/databasetypes.h"
+
 #include <QHash>
 #include <QList>
 #include <QMap>
@@ -13,6 +15,19 @@ struct ClusterPlan;
 
 /// The jars that the packs do not hold (facts: databases, drivers; subversion, client libraries).
 enum class JarKind : quint8 { Other, ConnectorJ, MariaDbDriver, SvnKit, Trilead };
+
+inline constexpr JarSource kSvnKit{
+    "svnkit-all-1.8.7.wso2v1.jar"_L1,
+    {},
+    {},
+    "https://product-dist.wso2.com/tools/svnkit-all-1.8.7.wso2v1.jar"_L1};
+inline constexpr JarSource kTrilead{
+    "trilead-ssh2-1.0.0-build215.jar"_L1, "com.trilead:trilead-ssh2:1.0.0-build215"_L1,
+    "b87252c3ff5c52c2e4582d95fd2e97089c0e489aee06790226a822fbf56de9a7"_L1,
+    "https://svnkit.com/download.php"_L1};
+
+/// Where both programs keep the jars that they download.
+QString jarFolder();
 
 /// What is known of a jar.
 struct JarSurvey {

@@ -57,6 +57,14 @@ struct StrictModeWorkaround {
         choice; ///< a shell's, by version; %1 host, %2 port, %3 user, %4 older, %5 newer
 };
 
+/// A jar that the packs lack, and where to get it.
+struct JarSource {
+    QLatin1StringView name;     ///< of the file
+    QLatin1StringView artifact; ///< "group:name:version"; empty where Maven does not have it
+    QLatin1StringView sha256;   ///< of the artifact
+    QLatin1StringView page;     ///< its maker's
+};
+
 /// What a kind of database server has of its own (from the makers' manuals, and what the
 /// products ask of each). A new kind is a row of databaseTypes(), a probe and its tests.
 struct DatabaseType {
@@ -68,7 +76,7 @@ struct DatabaseType {
     QLatin1StringView limit;                        ///< its setting for the most connections
     QLatin1StringView driver;                       ///< as its makers call it
     QLatin1StringView jar;                          ///< the file name of its driver begins so
-    QLatin1StringView artifact;                     ///< in Maven Central, one that serves all
+    JarSource download;                             ///< a version that serves all products
     QLatin1StringView advice;                       ///< on which version of it to take
     std::array<QLatin1StringView, 2> driverClasses; ///< up to some version of the driver, and after
     QLatin1StringView usualOptions;                 ///< of URLs in new plans

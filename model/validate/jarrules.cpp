@@ -20,6 +20,15 @@ const JarSurvey *jarAround(const RuleInput &input, JarKind kind)
     return found == jars.end() ? nullptr : &*found;
 }
 
+const JarSurvey *driverAround(const RuleInput &input, const DatabaseType &type)
+{
+    if (isMySql(type))
+        return jarAround(input, JarKind::ConnectorJ);
+    const QList<JarSurvey> &jars = input.packs.jars.around;
+    const auto found = std::ranges::find(jars, QString(type.download.name), &JarSurvey::name);
+    return found == jars.end() ? nullptr : &*found;
+}
+
 void driverIsNone(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections) {
@@ -77,13 +86,11 @@ constexpr std::array kJarRules{
 
 Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
 {
-    const JarSurvey *jar =
-        isMySql(*connection.type) ? jarAround(input, JarKind::ConnectorJ) : nullptr;
+    const JarSurvey *jar = driverAround(input, *connection.type);
     if (jar == nullptr) {
-        const QString artifact = connection.type->artifact;
-        return byHand(
-            Text::tr("Download %1 from Maven Central (%2) and choose it")
-                .arg(artifact.section(u':', 1).replace(u':', u'-') + u".jar"_s, artifact));
+        const JarSource &source = connection.type->download;
+        return byHand(Text::tr("Download %1 from Maven Central (%2) and choose it")
+                          .arg(source.name, source.artifact));
     }
     return {Text::tr("Use %1").arg(jar->path), [name = connection.name, path = jar->path,
                                                 isNew = jar->isNewConnectorJ()](ClusterPlan &plan) {
@@ -101,9 +108,8 @@ Fix svnClientFix(const RuleInput &input)
     const JarSurvey *kit = jarAround(input, JarKind::SvnKit);
     const JarSurvey *trilead = jarAround(input, JarKind::Trilead);
     if (kit == nullptr || trilead == nullptr)
-        return byHand(
-            Text::tr("Download %1 (WSO2's bundle) and %2, and choose both")
-                .arg(u"svnkit-all-1.8.7.wso2v1.jar"_s, u"trilead-ssh2-1.0.0-build215.jar"_s));
+        return byHand(Text::tr("Download %1 (WSO2's bundle) and %2, and choose both")
+                          .arg(kSvnKit.name, kTrilead.name));
     return {Text::tr("Use %1 and %2").arg(kit->path, trilead->path),
             [jars = QStringList{kit->path, trilead->path}](ClusterPlan &plan) {
                 plan.deploymentSync.clientJars = jars;

@@ -7,6 +7,7 @@
 #include "support/resultmacros.h"
 #include "validate/validate.h"
 
+#include <QScopeGuard>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -36,6 +37,7 @@ private slots:
         QVERIFY(m_folder->isValid());
         qputenv("HOME", m_folder->path().toLocal8Bit());
         qputenv("XDG_CONFIG_HOME", m_folder->path().toLocal8Bit());
+        qputenv("XDG_DATA_HOME", m_folder->path().toLocal8Bit());
     }
 
     void a_manifest_tells_more_than_a_name_data()
@@ -147,6 +149,47 @@ private slots:
                                       u"sync.client-jars.no-bundle"_s}));
     }
 
+    void download_counts_only_with_its_checksum()
+    {
+        const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", m_folder->path().toLocal8Bit());
+        const auto mavenDoes = [this](const QByteArray &line) {
+            return writeFile(m_folder->filePath(u"mvn"_s), "#!/bin/sh\n" + line,
+                             kPublicFile | QFile::ExeOwner);
+        };
+        const JarSource jar{"a-1.jar"_L1,
+                            "g:a:1"_L1,
+                            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad"_L1,
+                            {}};
+        const auto said = [&jar](bool isCancelled = false) {
+            const Result<QString> path = downloadJar(jar, [=] { return isCancelled; });
+            return path ? *path : path.error().message;
+        };
+        QCOMPARE(said(), u"Maven is not installed on this computer"_s);
+        QVERIFY_OK(mavenDoes("printf abd >a-1.jar"));
+        QCOMPARE(said(), u"The download has a wrong checksum"_s);
+        QVERIFY_OK(mavenDoes("read -r never"));
+        QVERIFY(said(true).startsWith("Maven failed"_L1));
+        QVERIFY(!QFile::exists(jarFolder()));
+        QVERIFY_OK(mavenDoes("printf abc >a-1.jar"));
+        QCOMPARE(readFile(said()).value_or(""), "abc");
+        QVERIFY_OK(mavenDoes("exit 1")); // it is not asked again
+        QCOMPARE(said(), jarFolder() + u"/a-1.jar"_s);
+    }
+
+    void downloads_complete_the_plan()
+    {
+        for (const DatabaseType &type : databaseTypes()) {
+            ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
+            changeType(plan.connection(), type);
+            for (const JarSource &jar : missingJars(plan, {}))
+                useJar(plan, u"/jars/"_s + jar.name);
+            QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.download.name);
+            QCOMPARE(plan.deploymentSync.clientJars.size(), 2);
+            QVERIFY(missingJars(plan, {}).isEmpty());
+        }
+    }
+
     void jar_that_is_not_there_is_told()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
@@ -186,4 +229,5 @@ private:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestJars)
+#include "pack/jardownloads.h"
 #include "tst_jars.moc"

@@ -269,9 +269,7 @@ QString ServerRows::driverText(const DatabaseConnection &connection) const
     const std::optional<PackSurvey> &pack = m_session.packs().source;
     if (pack && pack->drivers.contains(connection.type->name))
         return tr("JDBC driver included in the pack");
-    const QString artifact = connection.type->artifact;
-    return tr("No JDBC driver. Recommended: %1")
-        .arg(artifact.section(u':', 1).replace(u':', u'-') + u".jar"_s);
+    return tr("No JDBC driver. Recommended: %1").arg(connection.type->download.name);
 }
 
 } // namespace das

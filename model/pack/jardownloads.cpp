@@ -1,0 +1,113 @@
+#include "pack/jardownloads.h"
+
+#include "plan/databaseservers.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+Result<QByteArray> verifiedBytes(const JarSource &jar, const QString &path)
+{
+    Result<QByteArray> bytes = readRegularFile(path);
+    if (bytes &&
+        QLatin1StringView(QCryptographicHash::hash(*bytes, QCryptographicHash::Sha256).toHex()) !=
+            jar.sha256)
+        return fail(Text::tr("The download has a wrong checksum"), jar.name);
+    return bytes;
+}
+
+Result<QByteArray> fromMaven(const JarSource &jar, const std::function<bool()> &isCancelled)
+{
+    if (jar.artifact.isEmpty())
+        return fail(Text::tr("Not available through Maven"), jar.name);
+    const QString program = QStandardPaths::findExecutable(u"mvn"_s);
+    if (program.isEmpty())
+        return fail(Text::tr("Maven is not installed on this computer"), jar.name);
+    const QTemporaryDir folder; // without a pom.xml
+    if (!folder.isValid())
+        return fail(folder.errorString(), QDir::tempPath());
+    QProcess maven;
+    maven.setWorkingDirectory(folder.path());
+    maven.setProcessChannelMode(QProcess::MergedChannels);
+    maven.start(program, {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.artifact,
+                          u"-DoutputDirectory="_s + folder.path()});
+    constexpr int kPollMs = 100;
+    while (!maven.waitForFinished(kPollMs) && maven.state() != QProcess::NotRunning) {
+        if (isCancelled())
+            maven.kill();
+    }
+    if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
+        return verifiedBytes(jar, folder.filePath(jar.name));
+    return fail(Text::tr("Maven failed. To see why, run: %1")
+                    .arg(u"mvn dependency:get -Dartifact="_s + jar.artifact),
+                jar.name);
+}
+
+} // namespace
+
+QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
+{
+    const QList<PackSurvey> surveys = packs.source ? QList{*packs.source} : packs.homes.values();
+    const auto anyPack = [&surveys](const auto &lacks) {
+        return surveys.isEmpty() || std::ranges::any_of(surveys, lacks);
+    };
+    QList<JarSource> jars;
+    for (const DatabaseConnection &connection : withoutDriver(plan)) {
+        if (anyPack([&](const PackSurvey &pack) {
+                return !pack.drivers.contains(connection.type->name);
+            }))
+            jars.append(connection.type->download);
+    }
+    const auto addClient = [&](const JarSource &jar, QString PackSurvey::*inPack) {
+        const auto isIt = [&jar](const QString &path) {
+            return jarNamed(path).kind == jarNamed(jar.name).kind;
+        };
+        if (std::ranges::none_of(plan.deploymentSync.clientJars, isIt) &&
+            anyPack([inPack](const PackSurvey &pack) { return (pack.*inPack).isEmpty(); }))
+            jars.append(jar);
+    };
+    if (plan.deploymentSync.kind == SyncKind::Svn) {
+        addClient(kTrilead, &PackSurvey::trilead);
+        addClient(kSvnKit, &PackSurvey::svnKit);
+    }
+    return jars;
+}
+
+Result<QString> downloadJar(const JarSource &jar, const std::function<bool()> &isCancelled)
+{
+    QString path = jarFolder() + u'/' + jar.name;
+    if (verifiedBytes(jar, path))
+        return path;
+    return fromMaven(jar, isCancelled)
+        .and_then([&path](const QByteArray &bytes) {
+            QDir().mkpath(jarFolder());
+            return writeFile(path, bytes, kPublicFile);
+        })
+        .map([&path] { return path; });
+}
+
+void useJar(ClusterPlan &plan, const QString &path)
+{
+    const DatabaseType *type = databaseTypeOfJar(jarNamed(path).name());
+    if (type == nullptr)
+        return plan.deploymentSync.clientJars.append(path);
+    for (DatabaseConnection &connection : plan.connections) {
+        if (connection.type->name == type->name && connection.driverJar.isEmpty() &&
+            unsupportedScheme(plan, connection).isEmpty()) {
+            connection.driverJar = path;
+            connection.driverClass = type->driverClasses.front();
+        }
+    }
+}
+
+} // namespace das
