@@ -75,6 +75,7 @@ add_library(das_wizard STATIC
     nodes/rangeexpansion.cpp
     nodes/suggestions.cpp
     product/homewatch.cpp
+    product/jarbutton.cpp
     product/packinspection.cpp
     product/packview.cpp
     product/productpage.cpp

@@ -129,9 +129,10 @@ void TestDeploymentSyncPage::tab_VisitsTheFieldsFromTopToBottom()
         if (stop->isVisible() && stop->isEnabled() && stop->focusProxy() == nullptr)
             names.append(stop->objectName());
     names.removeAll(QString());
-    QCOMPARE(names.join(u' '),
-             u"svnRadio noSyncRadio svnUrlEdit appendTenantIdCheck "
-             "svnUserEdit svnPasswordEdit clientJarsList addClientJarButton committerBox"_s);
+    QCOMPARE(
+        names.join(u' '),
+        u"svnRadio noSyncRadio svnUrlEdit appendTenantIdCheck "
+        "svnUserEdit svnPasswordEdit clientJarsList addClientJarButton committerBox downloadJarsButton"_s);
 }
 
 void TestDeploymentSyncPage::focusWhere_FindsTheField_data()

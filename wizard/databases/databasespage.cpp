@@ -10,6 +10,7 @@
 #include "look/icons.h"
 #include "pack/jars.h"
 #include "probe/probe.h"
+#include "product/jarbutton.h"
 #include "support/text.h"
 #include "widgets/celldelegate.h"
 #include "widgets/controls.h"
@@ -91,6 +92,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
         }
     });
     reload();
+    headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DatabasesPage::status() const
@@ -155,8 +157,8 @@ void DatabasesPage::addHeaderButtons()
     add->setToolTip(tr("For databases on another server"));
     connect(m_remove, &QPushButton::clicked, this, &DatabasesPage::removeServer);
     connect(add, &QPushButton::clicked, this, &DatabasesPage::addServer);
-    headerButtons()->addWidget(m_remove);
-    headerButtons()->addWidget(add);
+    headerButtons()->addWidget(m_remove, 0, Qt::AlignBottom);
+    headerButtons()->addWidget(add, 0, Qt::AlignBottom);
 }
 
 void DatabasesPage::addTable()

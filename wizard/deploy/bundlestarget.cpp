@@ -1,6 +1,7 @@
 #include "deploy/bundlestarget.h"
 
 #include "export/bundle.h"
+#include "product/jarbutton.h"
 #include "review/plannedchanges.h"
 #include "widgets/fieldhelp.h"
 
@@ -87,9 +88,16 @@ DeployMessage BundlesTarget::planned() const
 
 DeployMessage BundlesTarget::written(const QString &size) const
 {
-    return {u"ok"_s, tr("%n bundles created", nullptr, count()),
-            tr("In %1, %2. They contain passwords. Share them only over a secure channel.")
-                .arg(folder(), size)};
+    DeployMessage message{
+        u"ok"_s, tr("%n bundles created", nullptr, count()),
+        tr("In %1, %2. They contain passwords. Share them only over a secure channel.")
+            .arg(folder(), size)};
+    if (const QStringList jars = missingJarNames(session()); !jars.isEmpty()) {
+        message.icon = u"warning"_s;
+        message.detail +=
+            u' ' + tr("The nodes also need %1.").arg(QLocale().createSeparatedList(jars));
+    }
+    return message;
 }
 
 DeployMessage BundlesTarget::failed(const Error &error) const

@@ -11,6 +11,7 @@
 #include "deploy/homestarget.h"
 #include "deploy/rollouttarget.h"
 #include "look/grid.h"
+#include "product/jarbutton.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
@@ -20,6 +21,7 @@
 #include <QFileInfo>
 #include <QGridLayout>
 #include <QGuiApplication>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QStackedWidget>
 #include <QTabBar>
@@ -72,6 +74,7 @@ DeployPage::DeployPage(PlanSession &session)
     m_progressDelay.setInterval(400ms);
     m_progressDelay.setSingleShot(true);
     connect(&m_progressDelay, &QTimer::timeout, this, [this] { showProgress(m_done); });
+    headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DeployPage::status() const

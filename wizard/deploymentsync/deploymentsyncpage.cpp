@@ -2,6 +2,7 @@
 
 #include "connections/connectionpanel.h"
 #include "connections/connectionstatus.h"
+#include "product/jarbutton.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
@@ -10,6 +11,7 @@
 #include "widgets/pathlist.h"
 #include "widgets/remembercheck.h"
 
+#include <QHBoxLayout>
 #include <QPushButton>
 #include <QRadioButton>
 
@@ -50,6 +52,7 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_svnParts.append(m_connection);
     m_form->addWidget(newIssueStrip({kKind}, u"syncFindings"_s));
     m_form->addWidget(new QWidget, 1); // takes the room that the cards would share
+    headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
 StepStatus DeploymentSyncPage::status() const

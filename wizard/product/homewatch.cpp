@@ -2,6 +2,8 @@
 
 #include "plansession.h"
 
+#include <QFileInfo>
+#include <QStandardPaths>
 #include <QtConcurrentRun>
 
 using namespace std::chrono_literals;
@@ -45,6 +47,12 @@ void HomeWatch::follow()
 
 void HomeWatch::lookLater()
 {
+    const QString downloads = QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
+    if (m_downloads == nullptr && QFileInfo(downloads).isDir()) {
+        m_downloads = new QFileSystemWatcher({downloads}, this);
+        connect(m_downloads, &QFileSystemWatcher::directoryChanged, &m_typing,
+                qOverload<>(&QTimer::start));
+    }
     m_wanted = places();
     m_product = m_session.plan().product;
     m_watcher.setFuture({}); // what is read of other homes is dropped

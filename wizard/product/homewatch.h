@@ -2,6 +2,7 @@
 
 #include "pack/packsurvey.h"
 
+#include <QFileSystemWatcher>
 #include <QFutureWatcher>
 #include <QHash>
 #include <QObject>
@@ -37,6 +38,7 @@ private:
     std::optional<JarPlaces> m_wanted;
     QString m_product; ///< of the plan; tells those homes apart that do not do so themselves
     QFutureWatcher<Found> m_watcher;
+    QFileSystemWatcher *m_downloads = nullptr; ///< made at the first look: the window comes first
 };
 
 } // namespace das

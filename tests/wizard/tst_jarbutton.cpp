@@ -1,0 +1,45 @@
+#include "export/zipwriter.h"
+#include "plan/sampleplan.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/wizarddriver.h"
+
+#include <QTest>
+
+namespace das {
+
+class TestJarButton : public QObject {
+    Q_OBJECT
+
+private slots:
+    void without_maven_the_download_of_the_user_is_taken()
+    {
+        qputenv("PATH", "/nowhere");
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.deploymentSync = {};
+        changeType(plan.connection(), *databaseTypeOf(u"jdbc:postgresql:"_s));
+        test::WizardDriver driver(plan);
+        QVERIFY(QDir::home().mkdir(u"Downloads"_s));
+        const QString file = driver.files().path(u"saved.dasplan"_s);
+        QVERIFY_OK(driver.session().save(file));
+        QVERIFY_OK(driver.session().open(file)); // only a new plan takes jars by itself
+        QVERIFY(driver.wizard().goToStep(u"databases"_s));
+        QTRY_VERIFY(!driver.session().packs().jars.named.isEmpty()); // the first look is over
+
+        driver.dialogs().yesAnswer = false;
+        driver.click(u"downloadJarsButton"_s);
+        QTRY_VERIFY(driver.dialogs().shown.join(u' ').contains("Downloads folder"_L1));
+        const QString jar = QDir::home().filePath(u"Downloads/postgresql-42.2.29.jar"_s);
+        const auto zip = zipOf(
+            {{u"META-INF/MANIFEST.MF"_s, "Manifest-Version: 1.0\n"}, {u"org/A.class"_s, "x"}});
+        QVERIFY_OK(zip);
+        QVERIFY_OK(writeFile(jar, zip->bytes, kPublicFile));
+        QTRY_COMPARE(driver.session().plan().connection().driverJar, jar);
+        QVERIFY(!driver.find(u"downloadJarsButton"_s)->isVisible());
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::TestJarButton)
+#include "tst_jarbutton.moc"
