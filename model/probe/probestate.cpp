@@ -78,15 +78,16 @@ bool isUnreachable(const QList<ProbeReport> &reports)
     return worstStatus(reports) == ProbeStatus::Failed && std::ranges::none_of(reports, answers);
 }
 
-/// "5.7.44" of "5.7.44-log": the title of a box has room for the number only.
+/// "5.7.44" of "5.7.44-log": the title of a box has room for the number only. MariaDB puts "5.5.5-"
+/// before its own.
 QString versionIn(const QList<ProbeReport> &reports)
 {
-    static const QRegularExpression number(u"^\\d+(\\.\\d+)*"_s);
+    static const QRegularExpression number(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
     for (const ProbeReport &report : reports) {
         for (const QString &fact : {u"version"_s, u"serverVersion"_s}) {
             const QString version = report.facts.value(fact).toString();
             if (const auto match = number.match(version); match.hasMatch())
-                return match.captured();
+                return match.captured(1);
         }
     }
     return {};
@@ -179,6 +180,10 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
         element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
             element.version = versionIn(target.reports);
+        for (const ProbeReport &report : target.reports) {
+            if (element.product.isEmpty())
+                element.product = report.facts.value(u"product"_s).toString();
+        }
         if (target.probe == "zookeeper"_L1)
             members.append(target);
     }

@@ -1,6 +1,7 @@
 #include "topology/services.h"
 
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "support/text.h"
 
 #include <QSet>
@@ -35,14 +36,32 @@ qsizetype commonStart(const QStringList &texts)
     return texts.size() > 1 && !texts.contains(common) ? cut : 0;
 }
 
-TopologyService databaseServer(const ClusterPlan &plan, const TopologyState &state)
+/// The names without the domain, if all have the same.
+QStringList withoutSharedDomain(QStringList names)
+{
+    const QString domain = names.value(0).section(u'.', 1);
+    const auto isInDomain = [&domain](const QString &name) {
+        return name.section(u'.', 1) == domain;
+    };
+    if (!domain.isEmpty() && domain.back().isLetter() && std::ranges::all_of(names, isInDomain)) {
+        for (QString &name : names)
+            name.chop(domain.size() + 1);
+    }
+    return names;
+}
+
+/// `plan`: as that server sees it.
+TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
+                               const TopologyState &state)
 {
     TopologyService service;
-    service.boxId = kDatabaseBox;
+    service.boxId = boxId;
     service.where = u"connections"_s;
     service.icon = u"database"_s;
     service.state = state.element(service.boxId);
-    service.title = named(plan.connection().type->title, service.state);
+    service.title = named(service.state.product.isEmpty() ? QString(plan.connection().type->title)
+                                                          : service.state.product,
+                          service.state);
     service.host = plan.connection().host;
     const int databases = databaseCount(plan);
     service.detail = databases == 1 ? Text::tr("1 database")
@@ -61,9 +80,11 @@ TopologyService hBase(const ClusterPlan &plan, const TopologyState &state)
     service.title = named(u"HBase"_s, service.state);
     service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
     service.link = linkLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
-    const qsizetype common = commonStart(plan.eventStore.zookeeperQuorum);
-    for (const QString &member : plan.eventStore.zookeeperQuorum)
-        service.chips.append({member.sliced(common), state.element(quorumKey(member)).mark});
+    const QStringList &members = plan.eventStore.zookeeperQuorum;
+    const QStringList names = withoutSharedDomain(members);
+    const qsizetype common = commonStart(names);
+    for (qsizetype i = 0; i < members.size(); ++i)
+        service.chips.append({names[i].sliced(common), state.element(quorumKey(members[i])).mark});
     return service;
 }
 
@@ -125,7 +146,11 @@ int databaseCount(const ClusterPlan &plan)
 QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductProfile *profile,
                                         const TopologyState &state)
 {
-    QList<TopologyService> services{databaseServer(plan, state)};
+    QList<TopologyService> services;
+    const ClusterPlan all = withServersOfUrls(plan);
+    for (const DatabaseConnection &connection : all.connections)
+        services.append(
+            databaseServer(onlyOn(all, connection), databaseBox(all, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         services.append(hBase(plan, state));
         if (profile != nullptr && profile->traits.analyticsFileSystem)

@@ -18,7 +18,9 @@ QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &
         const int index = key.toInt(&isNumber);
         return isNumber ? nodeIds.value(index) : QString();
     }
-    if (keys.first() == "connections"_L1 || keys.first() == "databases"_L1)
+    if (keys.first() == "connections"_L1)
+        return databaseBox(plan, key);
+    if (keys.first() == "databases"_L1)
         return kDatabaseBox;
     if (keys.first() == "deploymentSync"_L1)
         return kSubversionBox;
@@ -57,6 +59,13 @@ Mark markOf(Severity severity)
 
 } // namespace
 
+QString databaseBox(const ClusterPlan &plan, const QString &connection)
+{
+    const auto found = std::ranges::find(plan.connections, connection, &DatabaseConnection::name);
+    const bool isFurther = found != plan.connections.begin() && found != plan.connections.end();
+    return isFurther ? u"service:database-"_s + connection : QString(kDatabaseBox);
+}
+
 QString boxOfKey(const QString &where, const ClusterPlan &plan)
 {
     return boxOf(where, plan, where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
@@ -86,7 +95,9 @@ QStringList nodeBoxIds(const ClusterPlan &plan)
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
 {
     TopologyState state;
-    for (const QLatin1StringView service : {kDatabaseBox, kHBaseBox, kHdfsBox, kSubversionBox})
+    for (const DatabaseConnection &connection : plan.connections)
+        state.elements[databaseBox(plan, connection.name)].mark = Mark::Untested;
+    for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})
         state.elements[service].mark = Mark::Untested;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
         state.elements[quorumKey(host)].mark = Mark::Untested;

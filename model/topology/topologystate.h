@@ -16,6 +16,7 @@ struct ElementState {
     bool reachable = true; ///< false: a probe got no answer
     QString issue;         ///< the worst issue or what the probe says, one sentence
     QString version;       ///< what a service says it is: "5.7.44"
+    QString product = {};  ///< the same: "MariaDB"
 };
 
 /// What is known about the cluster beside its plan: what the rules found, what the probes saw.
@@ -33,6 +34,8 @@ inline constexpr QLatin1StringView kDatabaseBox{"service:mysql"};
 inline constexpr QLatin1StringView kHBaseBox{"service:hbase"};
 inline constexpr QLatin1StringView kHdfsBox{"service:hdfs"};
 inline constexpr QLatin1StringView kSubversionBox{"service:svn"};
+/// The box of a connection; that of the first is kDatabaseBox.
+QString databaseBox(const ClusterPlan &plan, const QString &connection);
 QString quorumKey(const QString &host);
 
 /// The ids of the nodes' boxes, in the order of the plan: "node:ID"; a second node of that id, and

@@ -61,6 +61,17 @@ class TestProbeState : public QObject {
     Q_OBJECT
 
 private slots:
+    void mariadb_is_drawn_as_what_it_is()
+    {
+        const ClusterPlan plan;
+        ProbeReport greeting;
+        greeting.where = u"connections/main/host"_s;
+        greeting.facts = {{u"product"_s, u"MariaDB"_s},
+                          {u"version"_s, u"5.5.5-10.11.19-MariaDB-0+deb12u1"_s}};
+        QCOMPARE(topologyServices(plan, nullptr, withReports({}, plan, {greeting})).first().title,
+                 u"MariaDB 10.11.19"_s);
+    }
+
     void reports_mark_the_box_of_their_service_data()
     {
         QTest::addColumn<QList<ProbeReport>>("reports");
@@ -222,4 +233,5 @@ private slots:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestProbeState)
+#include "topology/services.h"
 #include "tst_probestate.moc"

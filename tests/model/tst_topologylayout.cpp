@@ -138,6 +138,17 @@ class TestTopologyLayout : public QObject {
     Q_OBJECT
 
 private slots:
+    void everyServerHasItsOwnName()
+    {
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        plan.databases.metrics.url = u"jdbc:postgresql://192.0.2.60:5432/metrics"_s;
+        plan.eventStore.zookeeperQuorum = {u"hadoop1.example.com"_s, u"hadoop2.example.com"_s};
+        const QList<TopologyService> services = topologyServices(plan, nullptr, {});
+        QCOMPARE((QStringList{services[1].title, services[1].host, services[1].detail}),
+                 (QStringList{u"PostgreSQL"_s, u"192.0.2.60"_s, u"1 database"_s}));
+        QCOMPARE(services[2].chips.value(1).label, u"hadoop2"_s);
+    }
+
     void any_number_of_nodes_data()
     {
         QTest::addColumn<int>("count");
@@ -447,4 +458,5 @@ private slots:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestTopologyLayout)
+#include "topology/services.h"
 #include "tst_topologylayout.moc"
