@@ -102,6 +102,7 @@ set(sources
     topology/primitives.cpp
     topology/servicelayout.cpp
     topology/services.cpp
+    topology/slidelayout.cpp
     topology/textmeasure.cpp
     topology/topologycolours.cpp
     topology/topologylayout.cpp

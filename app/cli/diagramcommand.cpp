@@ -1,6 +1,7 @@
 #include "cli/commands.h"
 
 #include "support/text.h"
+#include "topology/slidelayout.h"
 #include "topology/topologylayout.h"
 #include "topology/topologysvg.h"
 
@@ -18,9 +19,12 @@ void drawDiagram(const CommandArguments &arguments, CommandContext &context)
         return;
     const TopologyState state =
         topologyState(loaded->plan, validate(loaded->plan, loaded->profile));
-    const QByteArray svg = topologySvg(
-        layoutTopology(loaded->plan, loaded->profile, state),
-        svgTitle(QFileInfo(file).completeBaseName(), loaded->plan, loaded->profile, {}));
+    const QString name = QFileInfo(file).completeBaseName();
+    const QByteArray svg =
+        arguments.flag(u"--slide"_s)
+            ? topologyFigure(layoutSlide(name, loaded->plan, loaded->profile, {}))
+            : topologySvg(layoutTopology(loaded->plan, loaded->profile, state),
+                          svgTitle(name, loaded->plan, loaded->profile, {}));
     context.write(arguments.text(u"--out"_s), svg);
 }
 
@@ -33,7 +37,9 @@ Command diagramCommand()
             {},
             {u"das-setup diagram orders.dasplan --out orders.svg"_s},
             {planOption(),
-             {u"--out"_s, OptionKind::Required, Text::tr("The SVG file to create"), u"FILE.svg"_s}},
+             {u"--out"_s, OptionKind::Required, Text::tr("The SVG file to create"), u"FILE.svg"_s},
+             {u"--slide"_s, OptionKind::Flag,
+              Text::tr("Draws the flow of events in 16:9, for a presentation")}},
             drawDiagram};
 }
 

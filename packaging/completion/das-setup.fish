@@ -76,6 +76,7 @@ complete -c das-setup -n "$of rollout" -l no-databases -d 'Do not create databas
 complete -c das-setup -n "$of rollout" -l new-keys -d 'Trust unknown host keys'
 complete -c das-setup -n "$of rollout" -l settings -rF -d 'Settings for the playbooks'
 complete -c das-setup -n "$of diagram" -l out -rF -d 'SVG file to create'
+complete -c das-setup -n "$of diagram" -l slide -d 'Flow of events, in 16:9'
 complete -c das-setup -n "$of report" -l out -rF -d 'HTML file to create'
 complete -c das-setup -n "$of databases" -l create -d 'Create what is missing on the server'
 complete -c das-setup -n "$of databases" -l tables -d 'Also create the tables'

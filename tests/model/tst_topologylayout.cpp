@@ -138,6 +138,27 @@ class TestTopologyLayout : public QObject {
     Q_OBJECT
 
 private slots:
+    void aSlideHoldsAnyCluster()
+    {
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        plan.nodes += QList<NodePlan>(80, plan.nodes.first());
+        const TopologyDiagram slide =
+            layoutSlide(u"orders"_s, plan, nullptr, topologyState(plan, {}));
+        QCOMPARE(slide.bounds.width() * 9, slide.bounds.height() * 16);
+        QVERIFY(slide.icons.isEmpty());
+        QStringList texts;
+        for (const DiagramBox &box : slide.boxes) {
+            QVERIFY(slide.bounds.contains(box.rect));
+            for (const DiagramText &text : slide.texts) {
+                if (text.boxId == box.id && box.rect.contains(text.baseline))
+                    texts.append(text.text);
+            }
+        }
+        for (const QString &text :
+             {u"+78"_s, u"indexer2"_s, u"HBase: das300-hdfs-master"_s, u"Dashboard users"_s})
+            QVERIFY2(texts.contains(text), qPrintable(texts.join(u'|')));
+    }
+
     void everyServerHasItsOwnName()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
@@ -459,4 +480,5 @@ private slots:
 
 QTEST_GUILESS_MAIN(das::TestTopologyLayout)
 #include "topology/services.h"
+#include "topology/slidelayout.h"
 #include "tst_topologylayout.moc"

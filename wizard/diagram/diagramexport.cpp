@@ -19,15 +19,15 @@ constexpr int kPixelsPerUnit = 2;   ///< sharp on screens with twice the pixels
 constexpr int kDotsPerMetre = 7559; ///< 192 dots an inch: the picture is as large as the page
 constexpr int kPdfResolution = 1200;
 
-QByteArray png(const DiagramSheet &sheet)
+QByteArray png(const QSizeF &size, const std::function<void(QPainter &)> &paint)
 {
-    QImage image((kDiagramPageSize * kPixelsPerUnit).toSize(), QImage::Format_RGB32);
+    QImage image((size * kPixelsPerUnit).toSize(), QImage::Format_RGB32);
     image.setDotsPerMeterX(kDotsPerMetre);
     image.setDotsPerMeterY(kDotsPerMetre);
     image.fill(Qt::white);
     QPainter painter(&image);
     painter.scale(kPixelsPerUnit, kPixelsPerUnit);
-    paintSheet(painter, sheet);
+    paint(painter);
     painter.end();
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
@@ -90,11 +90,20 @@ QByteArray exported(ExportFormat format, const DiagramSheet &sheet)
     case ExportFormat::Svg:
         return topologySvg(sheet.diagram, sheet.title);
     case ExportFormat::Png:
-        return png(sheet);
+        return png(kDiagramPageSize, [&sheet](QPainter &painter) { paintSheet(painter, sheet); });
     case ExportFormat::Pdf:
         break;
     }
     return pdf(sheet);
+}
+
+Result<> exportSlide(const TopologyDiagram &slide, const QFont &font, const QString &path)
+{
+    const DiagramLook look{kLightPalette, {}, font};
+    const auto paint = [&](QPainter &painter) {
+        DiagramPainter(painter, look, DiagramPainter::Icons::Vector).diagram(slide);
+    };
+    return writeFile(path, png(slide.bounds.size(), paint), kPublicFile);
 }
 
 Result<> exportSheet(ExportFormat format, const DiagramSheet &sheet, const QString &path)

@@ -34,4 +34,7 @@ QByteArray exported(ExportFormat format, const DiagramSheet &sheet);
 /// Writes the file, or nothing of it.
 Result<> exportSheet(ExportFormat format, const DiagramSheet &sheet, const QString &path);
 
+/// Writes what layoutSlide() gives as a PNG file, or nothing of it.
+Result<> exportSlide(const TopologyDiagram &slide, const QFont &font, const QString &path);
+
 } // namespace das

@@ -143,6 +143,9 @@ void DiagramToolBar::addExport()
     add(tr("&SVG, for web pages and editors..."), ExportFormat::Svg);
     add(tr("&PNG, for documents and mail..."), ExportFormat::Png);
     add(tr("P&DF, for paper..."), ExportFormat::Pdf);
+    menu->addAction(tr("PNG in &16:9, for a presentation..."), this,
+                    &DiagramToolBar::slideRequested)
+        ->setObjectName(u"slide"_s);
     menu->addSection(tr("Includes all nodes and databases"));
     const auto addReport = [this, menu](const QString &text, ReportFormat format) {
         menu->addAction(text, this, [this, format] { emit reportRequested(format); })

@@ -37,6 +37,7 @@ signals:
     void zoomRequested(qreal zoom);
     void fitRequested();
     void exportRequested(das::ExportFormat format);
+    void slideRequested();
     void reportRequested(das::ReportFormat format);
     void printRequested();
     void viewChosen(int view);

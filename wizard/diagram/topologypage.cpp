@@ -12,6 +12,7 @@
 #include "profile/ports.h"
 #include "topology/portsummary.h"
 #include "topology/services.h"
+#include "topology/slidelayout.h"
 #include "topology/topologylayout.h"
 
 #include <QApplication>
@@ -135,6 +136,7 @@ void TopologyPage::connectTools()
     connect(m_view, &DiagramView::zoomChanged, m_tools, showZoom);
     showZoom();
     connect(m_tools, &DiagramToolBar::viewChosen, this, &TopologyPage::showView);
+    connect(m_tools, &DiagramToolBar::slideRequested, this, &TopologyPage::saveSlide);
     connect(m_tools, &DiagramToolBar::exportRequested, this, &TopologyPage::exportTo);
     connect(m_tools, &DiagramToolBar::reportRequested, this, &TopologyPage::reportTo);
     connect(m_tools, &DiagramToolBar::printRequested, this, [this] {
@@ -299,6 +301,16 @@ void TopologyPage::exportTo(ExportFormat format)
     writeTo(suffixOf(format), tr("Export drawing"),
             [format, content = sheet()](const QString &path) {
                 return exportSheet(format, content, path);
+            });
+}
+
+void TopologyPage::saveSlide()
+{
+    const TopologyDiagram slide =
+        layoutSlide(session().name(), plan(), session().profile(), m_state);
+    writeTo(suffixOf(ExportFormat::Png), tr("Export drawing"),
+            [slide, font = QApplication::font()](const QString &path) {
+                return exportSlide(slide, font, path);
             });
 }
 

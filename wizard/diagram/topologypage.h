@@ -53,6 +53,7 @@ private:
 
     DiagramSheet sheet() const;
     void exportTo(ExportFormat format);
+    void saveSlide();
     void reportTo(ReportFormat format);
     /// Asks for a file and writes it in a thread of its own.
     void writeTo(const QString &suffix, const QString &title,
