@@ -97,6 +97,7 @@ add_library(das_wizard STATIC
     steps/stepmodel.cpp
     steps/stepstatus.cpp
     verify/causesview.cpp
+    verify/clusteraccess.cpp
     verify/clusterlogs.cpp
     verify/clusterstate.cpp
     verify/fetchedlogs.cpp

@@ -244,6 +244,14 @@ constexpr std::array kClients{
               flowStatistics},
 };
 
+QString pageOfFirst(const QList<NodePlan> &nodes, const ProductProfile &profile,
+                    const ClusterPlan &plan, QLatin1StringView path)
+{
+    return nodes.isEmpty()
+               ? QString()
+               : "https://"_L1 + endpointOf(profile, plan, nodes.first(), "https"_L1) + path;
+}
+
 } // namespace
 
 QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan)
@@ -263,6 +271,16 @@ QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan 
     }
     steps.removeIf([](const RunbookStep &step) { return step.text.isEmpty(); });
     return steps;
+}
+
+QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return pageOfFirst(plan.nodes, profile, plan, "/carbon"_L1);
+}
+
+QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return pageOfFirst(plan.nodesWith(Role::Dashboard), profile, plan, "/portal"_L1);
 }
 
 QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan)

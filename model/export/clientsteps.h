@@ -7,7 +7,12 @@ namespace das {
 /// What those have to be told that send events here, ready to paste (facts: clients, products).
 QList<RunbookStep> clientSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The same for a load balancer before the dashboards, for those who want one.
+/// The management console of the first node; empty without nodes (facts: clients, web pages).
+QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan);
+/// The dashboards of the first node with that role; empty without one.
+QString dashboardUrl(const ProductProfile &profile, const ClusterPlan &plan);
+
+/// What to tell a load balancer before the dashboards, for those who want one.
 QList<RunbookStep> balancerSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -40,6 +40,16 @@ class TestClientSteps : public QObject {
     Q_OBJECT
 
 private slots:
+    void web_pages_follow_role_and_port_offset()
+    {
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        plan.nodes.last().portOffset = 2;
+        const ProductProfile &profile = *profileById(plan.product);
+        QCOMPARE(consoleUrl(profile, plan), u"https://%1:9443/carbon"_s.arg(plan.nodes.first().ip));
+        QCOMPARE(dashboardUrl(profile, plan),
+                 u"https://%1:9445/portal"_s.arg(plan.nodes.last().ip));
+    }
+
     void integrator_is_told_where_to_send()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);

@@ -201,6 +201,7 @@ private slots:
         QCOMPARE(sample.cell(0, LogTableModel::StateColumn), u"no log"_s);
         QCOMPARE(sample.cell(0, LogTableModel::SaysColumn), sample.logOf(u"receiver1"_s));
         QCOMPARE(sample.issues(), QStringList());
+        QVERIFY(!sample.driver.find(u"clusterAccess"_s)->isVisible());
         sample.driver.shot(u"verify-not-started"_s);
 
         Sample elsewhere(false);
@@ -262,6 +263,9 @@ private slots:
         QCOMPARE(sample.issues(), QStringList());
         QVERIFY(!sample.driver.wizard().findChild<QWidget *>(u"causesView"_s)->isVisible());
         sample.driver.shot(u"verify-joined"_s);
+        QVERIFY(sample.driver.find(u"openConsoleButton"_s)->isVisible());
+        sample.driver.click(u"copyPublishersButton"_s);
+        QVERIFY(QGuiApplication::clipboard()->text().contains("{tcp://"_L1));
         QVERIFY(sample.cell(2, LogTableModel::SaysColumn).contains(u"Spark master"_s));
     }
 

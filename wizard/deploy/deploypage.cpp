@@ -13,6 +13,7 @@
 #include "look/grid.h"
 #include "product/jarbutton.h"
 #include "review/plannedchanges.h"
+#include "verify/clusteraccess.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 
@@ -54,6 +55,8 @@ DeployPage::DeployPage(PlanSession &session)
     DeployTarget::alignLabels(grids);
     body()->addSpacing(Grid(this).g(1.0 / 3));
     body()->addWidget(m_panel);
+    m_access = new ClusterAccess(session);
+    body()->addWidget(m_access);
     body()->addSpacing(Grid(this).g(1.0 / 3));
     body()->addWidget(m_tables, 1);
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
@@ -250,6 +253,7 @@ void DeployPage::refresh()
     m_ways->setEnabled(!isWriting);
     m_tabs->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
+    m_access->setVisible(m_phase == Phase::Written && m_target == m_rollout);
     if (m_phase == Phase::Ready) {
         m_target->refresh();
         showReady();

@@ -4,6 +4,7 @@
 #include "runbook/commandblock.h"
 #include "support/fileio.h"
 #include "verify/causesview.h"
+#include "verify/clusteraccess.h"
 #include "verify/clusterlogs.h"
 #include "verify/logssummary.h"
 #include "verify/logtablemodel.h"
@@ -78,6 +79,8 @@ VerifyPage::VerifyPage(PlanSession &session)
             [this] { copyAndSay(reportOf(m_logs->verdicts()), m_copy); });
     connect(m_save, &QPushButton::clicked, this, &VerifyPage::saveReport);
     body()->addWidget(m_summary);
+    m_access = new ClusterAccess(session);
+    body()->addWidget(m_access);
     body()->addWidget(m_causes);
     addTable();
     addLogChoice();
@@ -222,7 +225,10 @@ void VerifyPage::refresh()
 
 void VerifyPage::refreshSummary()
 {
-    m_summary->showState(clusterStateOf(plan(), *m_logs));
+    const ClusterState cluster = clusterStateOf(plan(), *m_logs);
+    m_summary->showState(cluster);
+    m_access->setVisible(session().profile() != nullptr && (cluster.state == StepState::Complete ||
+                                                            cluster.state == StepState::Warning));
     m_summary->showProgress(m_logs->isReading() ? m_logs->progress() : -1);
     const QString node = selectedNode();
     m_model->setRows(logRows(plan(), *m_logs));

@@ -64,6 +64,7 @@ private:
     QPushButton *m_save = nullptr;
     QPushButton *m_choose = nullptr;
     QPushButton *m_forget = nullptr;
+    QWidget *m_access = nullptr; ///< to the cluster, once it runs
 };
 
 } // namespace das

@@ -1,0 +1,46 @@
+#include "verify/clusteraccess.h"
+
+#include "export/clientsteps.h"
+#include "plansession.h"
+#include "runbook/commandblock.h"
+#include "widgets/controls.h"
+#include "widgets/secondarylabel.h"
+#include "widgets/wrappingrow.h"
+
+#include <QDesktopServices>
+#include <QPushButton>
+#include <QUrl>
+#include <QVBoxLayout>
+
+namespace das {
+
+ClusterAccess::ClusterAccess(const PlanSession &session)
+{
+    setObjectName(u"clusterAccess"_s);
+    auto *column = newLayout<QVBoxLayout>(this);
+    auto *row = new WrappingRow(1.0 / 2);
+    column->addLayout(row);
+    const auto addPage = [&](const QString &text, const QString &name, auto urlOf) {
+        QPushButton *button = newButton(text, name);
+        connect(button, &QPushButton::clicked, this, [&session, urlOf] {
+            QDesktopServices::openUrl(QUrl(urlOf(*session.profile(), session.plan())));
+        });
+        row->addWidget(button);
+    };
+    addPage(tr("Open dashboard"), u"openDashboardButton"_s, dashboardUrl);
+    addPage(tr("Open console"), u"openConsoleButton"_s, consoleUrl);
+    QPushButton *copy =
+        newButton(tr("Copy settings for publishers"), u"copyPublishersButton"_s, u"copy"_s);
+    connect(copy, &QPushButton::clicked, this, [&session, copy] {
+        QStringList parts;
+        for (const RunbookStep &step : clientSteps(*session.profile(), session.plan()))
+            parts += {step.title, step.note, step.text};
+        copyAndSay(parts.join(u"\n\n"_s), copy);
+    });
+    row->addWidget(copy);
+    row->addStretch();
+    column->addWidget(new SecondaryLabel(tr(
+        "Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.")));
+}
+
+} // namespace das
