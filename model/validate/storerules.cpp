@@ -166,7 +166,8 @@ void dataDirNotAbsolute(const RuleInput &input, Issues &issues)
                }));
 }
 
-/// Every Hadoop host must resolve on every node (facts: clustering, host names).
+/// Every Hadoop host must resolve on every node (facts: clustering, host names). Full names are
+/// usually in DNS; the connection test tells where they are not.
 void hostUnlisted(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
@@ -176,7 +177,7 @@ void hostUnlisted(const RuleInput &input, Issues &issues)
     for (const HostEntry &host : input.plan.hosts)
         known.insert(host.name);
     const auto check = [&](const QString &where, const QString &name, const QString &toDo) {
-        if (name.isEmpty() || isIpv4(name) || !isHostName(name) || known.contains(name))
+        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) || known.contains(name))
             return;
         known.insert(name); // told once
         issues.add(

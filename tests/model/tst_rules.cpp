@@ -72,6 +72,13 @@ class TestRules : public QObject {
     Q_OBJECT
 
 private slots:
+    void fullNamesNeedNoHostsTable()
+    {
+        ClusterPlan plan = goodPlan();
+        plan.eventStore.hbaseMaster = u"hadoop1.example.com:60000"_s;
+        QCOMPARE(linesOf(issuesOf(plan)), QStringList());
+    }
+
     void aGoodPlanHasNoIssues();
     void samplesHaveNoErrors_data();
     void samplesHaveNoErrors();
