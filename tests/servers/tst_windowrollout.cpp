@@ -143,6 +143,7 @@ private slots:
 
     void nodes_are_trusted_and_looked_at()
     {
+        press(Qt::Key_K, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kRollingOut);
         press(Qt::Key_U, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, kRollingOut);

@@ -13,6 +13,7 @@
 #include <QSettings>
 #include <QTabBar>
 #include <QTableView>
+#include <QThreadPool>
 
 using namespace Qt::StringLiterals;
 
@@ -26,6 +27,7 @@ namespace {
 /// not to end by itself waits until it is asked to stop.
 const QByteArray kAnsible = R"(#!/bin/sh
 here=$(dirname "$0")
+touch "$here/connected"
 [ "$1" != survey.yml ] || [ ! -e "$here/survey" ] || exec cat "$here/survey"
 case $1 in
 check.yml)
@@ -74,7 +76,7 @@ QByteArray survey(const QString &node)
 /// A wizard on Write, with the sample plan and a stand-in for Ansible.
 class WizardWithAnsible {
 public:
-    WizardWithAnsible() : m_path(qgetenv("PATH"))
+    explicit WizardWithAnsible(bool checksNodes = true) : m_path(qgetenv("PATH"))
     {
         for (const auto &[name, script] : {std::pair{u"ansible-playbook"_s, kAnsible},
                                            {u"ssh"_s, kSsh},
@@ -89,6 +91,8 @@ public:
         see(u"check.yml"_s, eventsOf(u"reached"_s, u"Debian 12, Java 8, 41 GB free"_s));
         driver.click(u"rolloutTargetRadio"_s);
         driver.click(u"rolloutDatabasesCheck"_s); // there are none
+        if (checksNodes)
+            driver.click(u"writeRemedyButton"_s);
     }
     ~WizardWithAnsible() { qputenv("PATH", m_path); }
 
@@ -157,6 +161,23 @@ class TestRolloutTarget : public QObject {
     Q_OBJECT
 
 private slots:
+    void nothing_connects_before_the_user_asks()
+    {
+        WizardWithAnsible window(false);
+        QThreadPool::globalInstance()->waitForDone();
+        QVERIFY(!QFile::exists(window.path(u"connected"_s)));
+        QCOMPARE(window.driver.reason(), u"Check the nodes to continue"_s);
+        window.driver.shot(u"rollout-not-checked"_s);
+        window.driver.click(u"writeRemedyButton"_s);
+        window.seeAll();
+        QVERIFY(QFile::remove(window.path(u"connected"_s)));
+
+        window.driver.session().update(
+            u"address"_s, [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2.99"_s; });
+        QThreadPool::globalInstance()->waitForDone();
+        QVERIFY(!QFile::exists(window.path(u"connected"_s)));
+    }
+
     void nodesAreLookedAtRolledOutAndPutBack()
     {
         WizardWithAnsible sample;

@@ -42,19 +42,22 @@ NodeCheckRun::~NodeCheckRun()
     m_watcher.waitForFinished(); // it ends with the step under way
 }
 
-void NodeCheckRun::begin(const ClusterWork &work, RolloutAccess access)
+void NodeCheckRun::follow(const ClusterWork &work, RolloutAccess access)
 {
     if (m_plan != work.plan)
         m_leftOut.clear();
     access.acceptedKeys = m_acceptedKeys;
     access.leftOut = m_leftOut;
-    if (m_access == access && m_plan == work.plan)
+    if (!m_isAsked && m_access == access && m_plan == work.plan)
         return;
     m_access = access;
     m_plan = work.plan;
     m_failure.clear();
     m_nodes = RolloutProgress(work.plan).nodes();
     m_watcher.cancel(); // an earlier one
+    m_isBegun = std::exchange(m_isAsked, false);
+    if (!m_isBegun)
+        return;
     m_watcher.setFuture(QtConcurrent::run([work, access](QPromise<Result<RolloutEnd>> &promise) {
         promise.addResult(
             rollout(work, RolloutKind::Look, access,
@@ -64,6 +67,8 @@ void NodeCheckRun::begin(const ClusterWork &work, RolloutAccess access)
 
 QString NodeCheckRun::reasonNotReady() const
 {
+    if (!m_isBegun)
+        return tr("Check the nodes to continue");
     if (m_watcher.isRunning())
         return tr("Checking the nodes");
     if (!m_failure.isEmpty())
@@ -86,9 +91,12 @@ int NodeCheckRun::countNotReady() const
 
 DeployMessage NodeCheckRun::message() const
 {
+    if (!m_isBegun)
+        return {u"todo"_s, tr("The nodes are not checked"),
+                tr("Checks the requirements and connections of each node. Nothing is changed."),
+                tr("Chec&k nodes")};
     if (m_watcher.isRunning())
-        return {{},
-                tr("Checking %n nodes", nullptr, int(m_nodes.size())),
+        return {u"running"_s, tr("Checking %n nodes", nullptr, int(m_nodes.size())),
                 tr("Checks the requirements and connections of each node. Nothing is changed.")};
     if (!m_failure.isEmpty())
         return {u"error"_s, tr("The nodes could not be checked"), m_failure, tr("Chec&k again")};
@@ -121,13 +129,19 @@ void NodeCheckRun::forget()
     m_leftOut.clear();
 }
 
+void NodeCheckRun::ask()
+{
+    m_leftOut.clear();
+    m_isAsked = true;
+}
+
 void NodeCheckRun::leaveOut()
 {
     for (const NodeProgress &node : std::as_const(m_nodes)) {
         if (isNotReached(node))
             m_leftOut.append(node.node);
     }
-    m_access.reset();
+    m_isAsked = true;
 }
 
 void NodeCheckRun::acceptKeys()
@@ -135,7 +149,7 @@ void NodeCheckRun::acceptKeys()
     for (const NodeProgress &node : std::as_const(m_nodes))
         m_acceptedKeys.append(node.newKey);
     m_acceptedKeys.removeAll(QString());
-    m_access.reset();
+    m_isAsked = true;
 }
 
 } // namespace das

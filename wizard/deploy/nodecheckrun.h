@@ -16,10 +16,13 @@ public:
     explicit NodeCheckRun(QObject *parent = nullptr);
     ~NodeCheckRun() override;
 
-    /// Begins, unless it has looked at the same plan in the same way.
-    void begin(const ClusterWork &work, RolloutAccess access);
-    /// The next begin() looks at all nodes anew, whatever was seen.
+    /// Drops what was seen of another plan or access. Connects only if the user has asked for it
+    /// since the last call: a failed sign-in can raise an alarm.
+    void follow(const ClusterWork &work, RolloutAccess access);
+    /// What was seen is out of date.
     void forget();
+    /// The next follow() looks at all nodes.
+    void ask();
 
     /// As far as it is seen.
     const QList<NodeProgress> &nodes() const { return m_nodes; }
@@ -29,10 +32,10 @@ public:
     int countNotReady() const;
     DeployMessage message() const;
 
-    /// Leaves out the nodes that cannot be reached; the next begin() looks again.
+    /// Leaves out the nodes that cannot be reached; the next follow() looks again.
     void leaveOut();
     const QStringList &leftOut() const { return m_leftOut; }
-    /// Trusts the hosts that SSH does not know yet; the next begin() looks again.
+    /// Trusts the hosts that SSH does not know yet; the next follow() looks again.
     void acceptKeys();
     bool hasNewKeys() const { return std::ranges::any_of(m_nodes, isNewHost); }
     const QStringList &acceptedKeys() const { return m_acceptedKeys; }
@@ -49,7 +52,9 @@ private:
     QList<NodeProgress> m_nodes;
     QStringList m_acceptedKeys;
     QStringList m_leftOut;
-    QString m_failure; ///< why it could not look
+    bool m_isAsked = false;
+    bool m_isBegun = false; ///< for m_plan and m_access
+    QString m_failure;      ///< why it could not look
     QFutureWatcher<Result<RolloutEnd>> m_watcher;
 };
 

@@ -36,7 +36,7 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
     m_table->horizontalHeader()->setStretchLastSection(true);
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
-    connect(m_fields, &RolloutFields::edited, this, &DeployTarget::changed); // looks anew
+    connect(m_fields, &RolloutFields::edited, this, &DeployTarget::changed);
     connect(m_look, &NodeCheckRun::changed, this, &DeployTarget::changed);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, [this](int index) {
         if (const Result<RolloutEnd> now = m_watcher.resultAt(index); now)
@@ -63,7 +63,7 @@ void RolloutTarget::refresh()
     m_isTold = false;
     m_takesOver = false;
     if (canLook())
-        m_look->begin(workOf(session()), access());
+        m_look->follow(workOf(session()), access());
     m_model->setRows(canLook() ? m_look->nodes() : RolloutProgress(plan()).nodes());
 }
 
@@ -104,8 +104,8 @@ void RolloutTarget::remedy()
         return askToPutBack();
     if (m_look->hasNewKeys())
         m_look->acceptKeys();
-    else
-        m_look->forget();
+    else if (canLook())
+        m_look->ask();
     emit outdated();
 }
 
