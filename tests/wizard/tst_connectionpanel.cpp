@@ -149,7 +149,7 @@ private slots:
         gate->release(2);
         QTRY_COMPARE(window.button(), u"Test again"_s);
         static const QRegularExpression tested(
-            u"^Tested at \\d\\d:\\d\\d in [\\d.]+ m?s\\. Nothing on the server was changed\\.$"_s);
+            u"^Tested at \\d\\d:\\d\\d in [\\d.]+ m?s\\. The test changes nothing\\.$"_s);
         QVERIFY2(tested.match(window.status()).hasMatch(), qPrintable(window.status()));
         QVERIFY(window.texts().contains(u"The server allows 151, this cluster may open 2,100"_s));
         QVERIFY(window.driver.isNextEnabled());
@@ -327,12 +327,12 @@ private slots:
             window.goTo(step);
         QCOMPARE(window.stepSummary(u"databases"_s), u"MySQL on 10.100.7.53"_s);
         QCOMPARE(window.stepSummary(u"topology"_s), u"2 connections not tested"_s);
-        QCOMPARE(window.stepSummary(u"write"_s), u"2 connections not tested"_s);
+        QCOMPARE(window.stepSummary(u"write"_s), u"Not deployed"_s);
         window.goTo(u"topology"_s);
-        QCOMPARE(window.driver.reason(), u"2 connections not tested (you can continue)"_s);
+        QCOMPARE(window.page()->status().state, StepState::NotVisited);
         window.driver.click(u"testAllButton"_s);
-        QTRY_COMPARE(window.stepSummary(u"databases"_s), u"1 connection not tested"_s);
-        QTRY_COMPARE(window.stepSummary(u"topology"_s), u"1 connection not tested"_s);
+        QTRY_COMPARE(window.stepSummary(u"databases"_s), u"1 connection failed"_s);
+        QTRY_COMPARE(window.stepSummary(u"topology"_s), u"1 connection failed"_s);
         QVERIFY(window.stepSummary(u"event-store"_s).startsWith("HBase"_L1));
         QVERIFY(window.driver.isNextEnabled());
     }
@@ -364,7 +364,7 @@ private slots:
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.test();
         QCOMPARE(window.driver.find(kStatus)->accessibleName(),
-                 window.status() + u" 1 connection not tested"_s);
+                 window.status() + u" 1 connection failed"_s);
         window.driver.fill(u"mysqlHostEdit"_s, u"db2"_s);
         QCOMPARE(window.driver.find(kStatus)->accessibleName(), window.status());
     }
@@ -427,8 +427,7 @@ private slots:
               u"HBase 1.1.2; The active master is master:60000"_s,
               u"master:9000 is in safe mode"_s})
             QVERIFY2(texts.contains(text), qPrintable(text + u" in "_s + texts.join(u'|')));
-        QCOMPARE(window.driver.reason(),
-                 u"1 connection not tested, 1 warning (you can continue)"_s);
+        QCOMPARE(window.driver.reason(), u"1 connection failed, 1 warning (you can continue)"_s);
         window.driver.shot(u"event-store-tested"_s);
     }
 

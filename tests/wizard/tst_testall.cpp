@@ -226,7 +226,7 @@ private slots:
         QCOMPARE(page.tableRow(u"HDFS"_s), u"warning: das300-hdfs-master:9000 is in safe mode"_s);
         QVERIFY(page.tableRow(u"Subversion"_s).startsWith("cannot be reached: "_L1));
         QCOMPARE(page.tableRow(u"receiver2"_s), u"error: das.qa.wso2.receiver2 does not resolve"_s);
-        QCOMPARE(page.driver.reason(), u"4 connections not tested, 1 warning (you can continue)"_s);
+        QCOMPARE(page.driver.reason(), u"4 connections failed, 1 warning (you can continue)"_s);
         QVERIFY(page.driver.isNextEnabled());
         QVERIFY(page.boxes().boxToolTip(u"service:svn"_s).contains("refuses"_L1));
         page.driver.shot(u"topology-tested"_s);

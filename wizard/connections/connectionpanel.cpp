@@ -150,7 +150,7 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
 
 void ConnectionPanel::announceEnd(const ConnectionCounts &counts)
 {
-    const QString result = counts.failed > 0    ? notProvedText(counts.failed)
+    const QString result = counts.failed > 0    ? failedTestsText(counts.failed)
                            : counts.warned > 0  ? tr("Passed with warnings.")
                            : counts.stopped > 0 ? tr("Some tests were skipped.")
                                                 : tr("All tests passed.");

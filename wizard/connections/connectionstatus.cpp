@@ -14,20 +14,6 @@ struct ConnectionStatusTexts {
     Q_DECLARE_TR_FUNCTIONS(das::ConnectionStatus)
 };
 
-StepStatus withTests(StepStatus status, int notProved, int warned)
-{
-    const bool mayWarn =
-        status.state == StepState::Complete || status.state == StepState::NotVisited;
-    if (!mayWarn)
-        return status;
-    status.warnings += warned;
-    if (notProved > 0) {
-        status.summary = notProvedText(notProved);
-        status.state = StepState::Warning;
-    }
-    return status;
-}
-
 } // namespace
 
 QString passwordTitles(const ClusterPlan &plan, const QStringList &names)
@@ -46,19 +32,30 @@ QString passwordTitles(const ClusterPlan &plan, const QStringList &names)
     return titles.join(u", "_s);
 }
 
-QString notProvedText(int count)
+QString failedTestsText(int count)
 {
-    return ConnectionStatusTexts::tr("%n connections not tested", nullptr, count);
+    return ConnectionStatusTexts::tr("%n connections failed", nullptr, count);
 }
 
 StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts)
 {
-    return withTests(own, counts.failed, counts.warned);
+    if (own.state != StepState::Complete && own.state != StepState::NotVisited)
+        return own;
+    StepStatus status = own;
+    status.warnings += counts.warned;
+    if (counts.failed > 0) {
+        status.summary = failedTestsText(counts.failed);
+        status.state = StepState::Warning;
+    }
+    return status;
 }
 
 StepStatus withOpenTests(const StepStatus &own, const ConnectionCounts &counts)
 {
-    return withTests(own, counts.notProved, counts.warned);
+    const StepStatus untested{
+        ConnectionStatusTexts::tr("%n connections not tested", nullptr, counts.notProved),
+        StepState::NotVisited};
+    return withFailedTests(counts.notProved > 0 ? untested : own, counts);
 }
 
 QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype all,

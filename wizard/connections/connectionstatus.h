@@ -8,15 +8,14 @@ namespace das {
 /// What the passwords of these names (plan/secrets.h) are for: "PostgreSQL, Subversion".
 QString passwordTitles(const ClusterPlan &plan, const QStringList &names);
 
-/// "1 connection not proved".
-QString notProvedText(int count);
+/// "1 connection failed".
+QString failedTestsText(int count);
 
 /// The status of the page on which connections are entered: a test that failed makes it a warning,
 /// one that was not made does not.
 StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts);
 
-/// The status of a page that comes before writing: every connection that is not proved makes it a
-/// warning.
+/// The same, but a ring until all were tested.
 StepStatus withOpenTests(const StepStatus &own, const ConnectionCounts &counts);
 
 /// What a line beside the button says: "Testing, 2 of 4. You can go on working." Never tested:

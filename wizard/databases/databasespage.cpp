@@ -207,7 +207,7 @@ void DatabasesPage::addTable()
 void DatabasesPage::addConnectionTest()
 {
     m_connection = addConnectionPanel({.probes = {kDatabaseProbe},
-                                       .untouched = tr("Nothing on the server was changed."),
+                                       .untouched = tr("The test changes nothing."),
                                        .makeRows = [this](const QList<ConnectionTest> &tests) {
                                            return databaseRows(tests, plan());
                                        }});

@@ -91,8 +91,8 @@ StepStatus DeployPage::status() const
         return {.summary = tr("Up to date")};
     if (m_phase == Phase::Failed)
         return {.summary = tr("Failed"), .state = StepState::Error};
-    return withOpenTests({.summary = tr("Not deployed"), .state = StepState::NotVisited},
-                         ConnectionTests::of(session()).counts());
+    return withFailedTests({.summary = tr("Not deployed"), .state = StepState::NotVisited},
+                           ConnectionTests::of(session()).counts());
 }
 
 QString DeployPage::reasonNotReady() const

@@ -100,11 +100,12 @@ StepStatus ChangesPage::status() const
 {
     switch (m_changes.state()) {
     case PlannedChanges::State::Outdated:
-        return {};
+        return {.state = StepState::NotVisited};
     case PlannedChanges::State::Running:
         return {.summary = tr("Comparing"), .state = StepState::Running};
     case PlannedChanges::State::NotPossible:
-        return {.summary = tr("Not available yet"), .state = StepState::Warning};
+        return {.summary = tr("Not available yet"),
+                .state = plan().source.isEmpty() ? StepState::NotVisited : StepState::Warning};
     case PlannedChanges::State::Ready:
         break;
     }
