@@ -5,9 +5,11 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSettings>
+#include <QStandardPaths>
 #include <QTextBrowser>
 
 // Q_INIT_RESOURCE declares a function of the global namespace.
@@ -36,7 +38,9 @@ QString folderFor(const QString &folderKey)
         if (!folder.isEmpty() && QDir(folder).exists())
             return folder;
     }
-    return QDir::homePath();
+    const QString downloads = QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
+    const bool isDownloaded = folderKey == "packs"_L1 || folderKey == "jars"_L1;
+    return isDownloaded && QDir(downloads).exists() ? downloads : QDir::homePath();
 }
 
 void showFileDialog(QFileDialog *dialog, const QString &folderKey,
@@ -73,6 +77,9 @@ void Dialogs::saveFile(const QString &title, const QString &filter, const QStrin
     dialog->setDefaultSuffix(QFileInfo(proposal).suffix());
     showFileDialog(dialog, folderKey, answer);
     dialog->selectFile(proposal);
+    // Qt's own dialog selects nothing, so that a typed name would be appended.
+    if (auto *name = dialog->findChild<QLineEdit *>(u"fileNameEdit"_s))
+        name->setSelection(0, int(QFileInfo(proposal).completeBaseName().size()));
 }
 
 void Dialogs::chooseFolder(const QString &title, const QString &folderKey, const PathAnswer &answer)

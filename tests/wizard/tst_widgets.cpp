@@ -67,6 +67,17 @@ class TestWidgets : public QObject {
     Q_OBJECT
 
 private slots:
+    void typed_name_replaces_the_proposed_one()
+    {
+        const test::PrivateSettings settings;
+        QWidget window;
+        Dialogs(&window).saveFile({}, {}, u"plans"_s, u"cluster.dasplan"_s, [](const QString &) {});
+        auto *name = window.findChild<QLineEdit *>(u"fileNameEdit"_s);
+        QVERIFY(QTest::qWaitForWindowActive(name->window()));
+        QTest::keyClicks(name, u"orders"_s);
+        QCOMPARE(name->text(), u"orders.dasplan"_s);
+    }
+
     void initTestCase() { applyDesktopLook(); }
 
     void labels_boxes_and_tips_show_markup_as_it_is()
@@ -277,4 +288,6 @@ private slots:
 } // namespace das
 
 QTEST_MAIN(das::TestWidgets)
+#include "support/wizarddriver.h"
 #include "tst_widgets.moc"
+#include "widgets/controls.h"
