@@ -67,6 +67,16 @@ class TestWidgets : public QObject {
     Q_OBJECT
 
 private slots:
+    void button_of_a_fix_has_no_folders_of_jars()
+    {
+        QPushButton button;
+        setFixLabel(button, u"Use /home/a b/x.jar and /srv/y.jar"_s);
+        QCOMPARE(button.text(), u"Use x.jar and y.jar"_s);
+        QVERIFY(button.toolTip().contains("/srv/y.jar"_L1));
+        setFixLabel(button, u"Use /opt/das"_s);
+        QCOMPARE(button.text(), u"Use /opt/das"_s);
+    }
+
     void typed_name_replaces_the_proposed_one()
     {
         const test::PrivateSettings settings;

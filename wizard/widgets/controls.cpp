@@ -3,11 +3,13 @@
 #include "look/colours.h"
 #include "look/icons.h"
 #include "look/shortcut.h"
+#include "support/literals.h"
 
 #include <QAbstractItemView>
 #include <QEvent>
 #include <QPainter>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QTabBar>
 #include <QToolButton>
 
@@ -61,6 +63,13 @@ QPushButton *newButton(const QString &text, const QString &objectName, const QSt
     if (!iconName.isEmpty())
         button->setIcon(icon(iconName));
     return button;
+}
+
+void setFixLabel(QAbstractButton &button, const QString &label)
+{
+    static const QRegularExpression jar(uR"(/.*?([^/]+\.jar))"_s);
+    button.setText(QString(label).replace(jar, u"\\1"_s));
+    button.setToolTip(button.text() == label ? QString() : label);
 }
 
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName)

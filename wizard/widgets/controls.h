@@ -5,6 +5,7 @@
 #include <QApplication>
 #include <QStringList>
 
+class QAbstractButton;
 class QAbstractItemView;
 class QLabel;
 class QPushButton;
@@ -16,6 +17,9 @@ namespace das {
 /// A button that only a click or its own keys press, not Enter in a field. `iconName` may be empty.
 QPushButton *newButton(const QString &text, const QString &objectName,
                        const QString &iconName = {});
+
+/// Names a fix on its button. The folders of jars would break the form, and go into the tool tip.
+void setFixLabel(QAbstractButton &button, const QString &label);
 
 /// A flat button with a picture; its words are its tool tip and what readers say.
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);

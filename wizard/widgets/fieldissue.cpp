@@ -48,7 +48,7 @@ void FieldIssue::show(const Issue &issue)
     m_text->setText(withAdvice(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);
     m_why->setRule(issue.id);
-    m_fix->setText(issue.fix.label);
+    setFixLabel(*m_fix, issue.fix.label);
     m_fix->setVisible(issue.fix.apply != nullptr);
     setVisible(true);
     if (isNew)

@@ -16,6 +16,7 @@ namespace {
 /// The widths of the column of labels, in x: as the longest label needs it.
 constexpr qreal kNarrowestLabels = 17;
 constexpr qreal kWidestLabels = 32;
+constexpr qreal kWidestForm = 64; ///< in G
 
 } // namespace
 
@@ -28,6 +29,7 @@ Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_sessi
     auto *content = new QWidget;
     m_rowsLayout = newLayout<QVBoxLayout>(content, 2.0 / 5);
     m_rowsLayout->addStretch();
+    content->setMaximumWidth(Grid(this).g(kWidestForm));
     setWidget(content);
     // A scroll area paints Window over the page.
     viewport()->setAutoFillBackground(false);

@@ -30,7 +30,8 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
     layout->addWidget(why, 0, Qt::AlignVCenter);
     why->setRule(issue.id);
     if (issue.fix.apply) {
-        m_fix = newButton(issue.fix.label, {});
+        m_fix = newButton({}, {});
+        setFixLabel(*m_fix, issue.fix.label);
         layout->addWidget(m_fix, 0, Qt::AlignVCenter);
     }
     setAccessibleName(issue.message);
