@@ -109,6 +109,12 @@ void deriveEmpty(const ClusterPlan &plan, NodePlan &node)
 
 void followChange(const ClusterPlan &before, ClusterPlan &after, bool movesHomes)
 {
+    const bool outgrowsPair = before.pattern == Pattern::MinimumHa &&
+                              after.pattern == before.pattern && before.nodes.size() <= 2 &&
+                              after.nodes.size() > 2;
+    if (const ProductProfile *profile = outgrowsPair ? profileById(after.product) : nullptr;
+        profile != nullptr && profile->patterns.contains(Pattern::Custom))
+        after.pattern = Pattern::Custom;
     visitClusterValues([&](auto at, auto derive) {
         const auto &was = at(before);
         if (at(std::as_const(after)) == was && derive(before) == was && derive(after) != was)

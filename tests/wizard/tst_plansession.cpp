@@ -30,6 +30,16 @@ class TestPlanSession : public QObject {
     Q_OBJECT
 
 private slots:
+    void third_node_makes_a_pair_custom()
+    {
+        PlanSession session;
+        session.start(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        session.update(u"add"_s, [](ClusterPlan &plan) { plan.nodes.emplaceBack(); });
+        QCOMPARE(session.plan().pattern, Pattern::Custom);
+        session.undoStack().undo();
+        QCOMPARE(session.plan().pattern, Pattern::MinimumHa);
+    }
+
     void change_is_announced_and_undone()
     {
         PlanSession session;
