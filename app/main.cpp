@@ -68,7 +68,7 @@ void settle(const das::SetupWizard &wizard)
 }
 
 /// A picture of every page, DIR/NN-ID.png.
-int writeScreenshots(das::SetupWizard &wizard, das::PlanSession &session, const QString &folder)
+int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 {
     if (!QDir().mkpath(folder))
         return complain(das::Text::tr("Cannot create the folder %1.").arg(folder), ExitFailure);
@@ -85,7 +85,6 @@ int writeScreenshots(das::SetupWizard &wizard, das::PlanSession &session, const 
     opening.exec();
     int number = 0;
     for (const QString &id : wizard.stepIds()) {
-        session.markVisited(id);
         wizard.goToStep(id);
         settle(wizard);
         const QString path =
@@ -151,9 +150,10 @@ int main(int argc, char *argv[])
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshots))
-        return writeScreenshots(wizard, session, parser.value(screenshots));
-    if (parser.isSet(page)) {
-        session.markVisited(parser.value(page));
+        return writeScreenshots(wizard, parser.value(screenshots));
+    if (kFormerPages.contains(parser.value(page)))
+        wizard.goToField(kFormerPages.value(parser.value(page)));
+    else if (parser.isSet(page))
         wizard.goToStep(parser.value(page));
     }
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {

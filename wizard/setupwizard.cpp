@@ -109,7 +109,6 @@ void SetupWizard::goToField(const QString &where)
     const int id = m_pages->idOfField(where);
     if (id < 0)
         return;
-    m_session.markVisited(stepIds()[id]); // an issue leads anywhere
     if (goToStep(stepIds()[id]))
         m_pages->at(id)->focusWhere(where);
 }
@@ -242,6 +241,7 @@ void SetupWizard::connectSession()
     connect(&m_session, &PlanSession::issuesChanged, this, &SetupWizard::refresh);
     connect(&ConnectionTests::of(m_session), &ConnectionTests::changed, this,
             &SetupWizard::refresh);
+    connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
     connect(&m_session, &PlanSession::visitedChanged, this, &SetupWizard::refreshSteps);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
 }
@@ -276,6 +276,7 @@ void SetupWizard::refreshSteps()
 
 void SetupWizard::refreshFooter()
 {
+    m_footer->setLeadsToReview(m_pages->reviewAfter(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
         m_footer->showPage(*page, currentId() > 0, nextId() >= 0);
 }
@@ -304,14 +305,14 @@ void SetupWizard::goToNeighbour(bool forward)
     if (forward && !currentPlanPage()->isComplete())
         return;
     const int id = m_pages->neighbourOf(currentId(), forward);
-    if (id < 0)
-        return;
-    m_session.markVisited(stepIds()[id]);
-    goToStep(stepIds()[id]);
+    if (id >= 0)
+        goToStep(stepIds()[id]);
 }
 
 int SetupWizard::nextId() const
 {
+    if (const int review = m_pages->reviewAfter(currentId()); review >= 0)
+        return review;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
         // QWizard asks before there are more pages than the first.
         if (m_pages->madeAt(id) == nullptr || m_pages->isNeeded(id))
@@ -322,6 +323,8 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
+    for (int id = currentId() + 1; id < m_pages->reviewAfter(currentId()); ++id)
+        m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
         m_pages->at(nextId()); // QWizard goes there itself
     return QWizard::validateCurrentPage();

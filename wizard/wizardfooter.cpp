@@ -77,6 +77,11 @@ QWidget *WizardFooter::mainButton() const
     return m_reason->isVisible() ? static_cast<QWidget *>(m_reason) : m_back;
 }
 
+void WizardFooter::setLeadsToReview(bool on)
+{
+    m_wizard.setButtonText(QWizard::NextButton, on ? tr("Review pla&n") : tr("&Next"));
+}
+
 void WizardFooter::showPage(const PlanPage &page, bool hasBefore, bool hasAfter)
 {
     m_back->setEnabled(hasBefore && !page.holdsWindow());

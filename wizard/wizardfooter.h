@@ -23,6 +23,8 @@ public:
     QWidget *mainButton() const;
     /// What the page lets one do. `hasBefore`, `hasAfter`: there are pages to go to.
     void showPage(const PlanPage &page, bool hasBefore, bool hasAfter);
+    /// Whether Next reads "Review".
+    void setLeadsToReview(bool on);
 
 signals:
     void reasonClicked();

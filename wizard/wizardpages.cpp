@@ -1,5 +1,7 @@
 #include "wizardpages.h"
 
+#include "change/computechanges.h"
+
 #include <QWizard>
 
 #include <algorithm>
@@ -45,7 +47,6 @@ QList<PlanPage *> WizardPages::all()
 QList<Step> WizardPages::steps()
 {
     QList<Step> steps;
-    int before = 0; // the page that leads to this one
     for (int id = 0; id < m_entries.size(); ++id) {
         const PageEntry &entry = m_entries[id];
         Step step{.id = entry.id,
@@ -59,9 +60,7 @@ QList<Step> WizardPages::steps()
             const QList<Issue> missing = page->ownMissing();
             if (step.status.state == StepState::Complete && countIssues(missing).errors > 0)
                 step.status = {.summary = missing.first().message, .state = StepState::NotVisited};
-            const bool isNeeded = status.state != StepState::NotNeeded;
-            step.isReachable = isNeeded && isOpen(id, before);
-            before = isNeeded ? id : before;
+            step.isReachable = status.state != StepState::NotNeeded && isOpen(id);
         }
         steps.append(step);
     }
@@ -79,18 +78,13 @@ int WizardPages::idOfField(const QString &where)
 bool WizardPages::isReachable(const QString &stepId)
 {
     const int id = idOf(stepId);
-    return id >= 0 && isNeeded(id) && isOpen(id, neighbourOf(id, false));
+    return id >= 0 && isNeeded(id) && isOpen(id);
 }
 
-/// `before`: the page that leads to this one.
-bool WizardPages::isOpen(int id, int before) const
+bool WizardPages::isOpen(int id) const
 {
     const int current = m_wizard.currentId();
-    if (current >= 0 && current != id && m_pages[current]->holdsWindow())
-        return false;
-    // The next step can be gone to, once the one before it was seen.
-    return id == 0 || m_session.isVisited(m_entries[id].id) ||
-           m_session.isVisited(m_entries[std::max(0, before)].id);
+    return current < 0 || current == id || !m_pages[current]->holdsWindow();
 }
 
 int WizardPages::neighbourOf(int id, bool forward)
@@ -100,6 +94,22 @@ int WizardPages::neighbourOf(int id, bool forward)
     while (id >= 0 && id < m_pages.size() && !isNeeded(id))
         id += step;
     return id < m_pages.size() ? id : -1;
+}
+
+int WizardPages::reviewAfter(int id) const
+{
+    if (id < 0 || m_entries[id].section != StepSection::Plan)
+        return -1;
+    for (++id; id < m_pages.size() && m_pages[id] != nullptr; ++id) {
+        if (m_entries[id].section == StepSection::Review)
+            return id;
+        const IssueCounts counts =
+            countIssues(m_pages[id]->ownIssues() + m_pages[id]->ownMissing());
+        if (counts.errors + counts.warnings > 0 ||
+            !missingSecrets(m_session.plan(), m_session.secrets()).isEmpty())
+            break;
+    }
+    return -1;
 }
 
 void WizardPages::makeRest()

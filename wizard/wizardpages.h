@@ -37,10 +37,13 @@ public:
     QList<Step> steps();
     /// The page that shows that key of the plan file; -1: there is none.
     int idOfField(const QString &where);
-    /// Whether the step, or the one before it, was seen, and the page that is shown can be left.
+    /// Whether the step is needed, and the page that is shown can be left.
     bool isReachable(const QString &stepId);
     /// The next page that is needed, after or before that one; -1: there is none.
     int neighbourOf(int id, bool forward);
+    /// The first page of the review, if the pages between that one and it have nothing to ask; else
+    /// -1.
+    int reviewAfter(int id) const;
 
     /// From now on makes a page with each turn of the event loop, until all are there.
     void makeRest();
@@ -52,7 +55,7 @@ signals:
 
 private:
     void makeNext();
-    bool isOpen(int id, int before) const;
+    bool isOpen(int id) const;
 
     QWizard &m_wizard;
     PlanSession &m_session;

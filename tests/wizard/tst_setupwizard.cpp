@@ -127,6 +127,23 @@ class TestSetupWizard : public QObject {
     Q_OBJECT
 
 private slots:
+    void next_skips_pages_that_have_nothing_to_ask()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.deploymentSync = {};
+        test::WizardDriver driver(plan);
+        QVERIFY(driver.wizard().page(u"topology"_s) != nullptr);
+        QVERIFY(driver.wizard().goToStep(u"databases"_s));
+        const auto *next = driver.find<QAbstractButton>(u"nextButton"_s);
+        QCOMPARE(next->text(), u"&Next"_s);
+        driver.fill(u"mysqlPasswordEdit"_s, u"secret"_s);
+        QTRY_COMPARE(next->text(), u"Review pla&n"_s);
+        driver.next();
+        QCOMPARE(driver.step(), u"topology"_s);
+        QCOMPARE(next->text(), u"&Next"_s);
+        QVERIFY(driver.session().isVisited(u"nodes"_s));
+    }
+
     void next_walks_through_the_table()
     {
         Driver driver;
@@ -172,11 +189,11 @@ private slots:
         QVERIFY(driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
     }
 
-    void step_not_seen_yet_opens_only_when_it_is_next()
+    void step_not_seen_yet_opens()
     {
         Driver driver;
-        QVERIFY(!driver.wizard().goToStep(u"c"_s));
-        QCOMPARE(driver.step(), u"a"_s);
+        QVERIFY(driver.wizard().goToStep(u"c"_s));
+        QCOMPARE(driver.step(), u"c"_s);
         QVERIFY(driver.wizard().goToStep(u"b"_s));
         QVERIFY(driver.wizard().goToStep(u"c"_s));
         QVERIFY(driver.wizard().goToStep(u"a"_s));
@@ -306,7 +323,7 @@ private slots:
         QTest::keyClick(&driver.wizard(), Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(driver.step(), u"b"_s);
         QTest::keyClick(&driver.wizard(), Qt::Key_5, Qt::ControlModifier);
-        QCOMPARE(driver.step(), u"b"_s);
+        QCOMPARE(driver.step(), u"e"_s);
     }
 
     void f8_goes_to_the_field_of_a_issue()
