@@ -133,7 +133,7 @@ function(das_add_gui_test path)
 endfunction()
 
 das_add_gui_test(wizard/tst_changespage LABELS gui threads)
-das_add_gui_test(wizard/tst_clusterpage LABELS gui)
+das_add_gui_test(wizard/tst_advancedrows LABELS gui)
 das_add_gui_test(wizard/tst_connectionpanel LABELS gui)
 das_add_gui_test(wizard/tst_connectionrows LABELS gui)
 das_add_gui_test(wizard/tst_connectiontests LABELS gui threads)

@@ -20,7 +20,6 @@ add_library(das_wizard STATIC
     wizardframe.cpp
     wizardpages.cpp
     wizardwindow.cpp
-    cluster/clusterpage.cpp
     connections/connectionpanel.cpp
     connections/connectionresults.cpp
     connections/connectionrows.cpp
@@ -62,6 +61,7 @@ add_library(das_wizard STATIC
     runbook/runbookpage.cpp
     runbook/steprow.cpp
     nodes/addrangepopover.cpp
+    nodes/advancedrows.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp

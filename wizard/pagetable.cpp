@@ -1,6 +1,5 @@
 #include "pagetable.h"
 
-#include "cluster/clusterpage.h"
 #include "databases/databasespage.h"
 #include "deploy/deploypage.h"
 #include "deploymentsync/deploymentsyncpage.h"
@@ -39,7 +38,6 @@ const QList<PageEntry> &pageTable()
         entry<EventStorePage>(u"event-store"_s, StepSection::Plan),
         entry<NodesPage>(u"nodes"_s, StepSection::Plan),
         entry<DeploymentSyncPage>(u"deployment-synchronizer"_s, StepSection::Plan),
-        entry<ClusterPage>(u"cluster"_s, StepSection::Plan),
         entry<TopologyPage>(u"topology"_s, StepSection::Review),
         entry<ChangesPage>(u"changes"_s, StepSection::Review),
         entry<DeployPage>(u"write"_s, StepSection::Deliver),

@@ -14,7 +14,7 @@ enum class StepSection : quint8 { Plan, Review, Deliver };
 
 /// One step of the wizard.
 struct PageEntry {
-    QString id; ///< "cluster"; the page's objectName is "page-cluster"
+    QString id; ///< "nodes"; the page's objectName is "page-nodes"
     StepSection section;
     std::function<QString()> title; ///< in the language that the program speaks now
     std::function<PlanPage *(PlanSession &)> create;

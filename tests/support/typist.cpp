@@ -31,7 +31,6 @@ void Typist::planCluster(const ClusterNotes &notes)
         [&] { enter(notes.svnUser); },
         [&] { tabTo(u"svnPasswordEdit"_s); },
         [&] { enter(notes.svnPassword); },
-        [&] { goOnTo(u"cluster"_s); },
         [&] { goOnTo(u"topology"_s); },
         [&] { goOnTo(u"changes"_s); },
         [&] { goOnTo(u"write"_s); }};

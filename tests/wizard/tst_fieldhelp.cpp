@@ -172,7 +172,7 @@ private slots:
     void field_with_the_focus_comes_first()
     {
         Driver driver;
-        driver.wizard().goToStep(u"cluster"_s);
+        driver.wizard().goToField(u"cluster/domain"_s);
         driver.find(u"sparkSymbolicLinkEdit"_s)->setFocus();
         QCOMPARE(driver.help().section(u'\n', 1, 1).section(u':', 0, 0), u"Symbolic link"_s);
     }
@@ -180,7 +180,7 @@ private slots:
     void issue_is_read_before_the_help_and_gives_it_back()
     {
         Driver driver;
-        driver.wizard().goToStep(u"cluster"_s);
+        driver.wizard().goToField(u"cluster/domain"_s);
         const auto *domain = driver.find<QLineEdit>(u"clusterDomainEdit"_s);
         const QString help = domain->accessibleDescription();
         driver.fill(u"clusterDomainEdit"_s, {});

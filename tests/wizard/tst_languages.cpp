@@ -50,6 +50,9 @@ public:
             QTest::qWait(0); // lets layouts settle
             look(wizard, id);
         }
+        wizard.goToField(u"cluster/domain"_s);
+        QTest::qWait(0);
+        look(wizard, u"nodes"_s);
     }
 
     test::PrivateSettings settings;
@@ -156,16 +159,16 @@ private slots:
         Walk walk;
         WizardWindow window(walk.session);
         window.wizard().show();
-        walk.session.markVisited(u"cluster"_s);
-        QVERIFY(window.wizard().goToStep(u"cluster"_s));
+        walk.session.markVisited(u"nodes"_s);
+        QVERIFY(window.wizard().goToStep(u"nodes"_s));
         walk.session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         const ClusterPlan before = walk.session.plan();
         const QString english = walk.session.issues().first().message;
-        const QString heading = window.wizard().page(u"cluster"_s)->heading();
+        const QString heading = window.wizard().page(u"nodes"_s)->heading();
 
         emit window.wizard().languageChosen(u"de"_s);
-        QTRY_VERIFY(window.wizard().page(u"cluster"_s)->heading() != heading);
-        QCOMPARE(window.wizard().currentStepId(), u"cluster"_s);
+        QTRY_VERIFY(window.wizard().page(u"nodes"_s)->heading() != heading);
+        QCOMPARE(window.wizard().currentStepId(), u"nodes"_s);
         QVERIFY(window.wizard().isVisible());
         QVERIFY(walk.session.plan() == before);
         QVERIFY(walk.session.undoStack().canUndo());
@@ -176,7 +179,7 @@ private slots:
         QCOMPARE(QApplication::layoutDirection(), Qt::RightToLeft);
         window.setLanguage(u"en"_s);
         QCOMPARE(QApplication::layoutDirection(), Qt::LeftToRight);
-        QCOMPARE(window.wizard().page(u"cluster"_s)->heading(), heading);
+        QCOMPARE(window.wizard().page(u"nodes"_s)->heading(), heading);
     }
 
     void unknown_choice_is_english()

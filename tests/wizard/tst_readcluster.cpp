@@ -158,7 +158,7 @@ private slots:
         QVERIFY(driver.find<QLabel>(u"readingText"_s)->text().contains(u"1 error"_s));
 
         QTest::keyClick(list, Qt::Key_Return);
-        QCOMPARE(driver.step(), u"cluster"_s);
+        QCOMPARE(driver.step(), u"nodes"_s);
         QVERIFY(!driver.find(u"readingFindings"_s)->isVisible());
     }
 

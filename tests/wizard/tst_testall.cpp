@@ -189,7 +189,7 @@ private slots:
         // The window is alive meanwhile: pages are gone to, a value is changed and taken back.
         QVERIFY(page.driver.isNextEnabled());
         page.driver.back();
-        QCOMPARE(page.driver.step(), u"cluster"_s);
+        QCOMPARE(page.driver.step(), u"deployment-synchronizer"_s);
         page.driver.fill(u"clusterDomainEdit"_s, u"other.domain"_s);
         QCOMPARE(page.driver.session().plan().cluster.domain, u"other.domain"_s);
         page.driver.next();

@@ -231,14 +231,15 @@ void WholeWayTest::enterSynchronizer()
     m_person->fill(u"svnUserEdit"_s, sync.user);
     m_person->fill(u"svnPasswordEdit"_s, kSvnPassword);
     QCOMPARE(m_person->plan().deploymentSync, sync);
-    goOnTo(u"cluster"_s);
 }
 
 void WholeWayTest::enterCluster()
 {
+    m_person->driver().wizard().goToField(u"cluster/domain"_s);
     m_person->fill(u"clusterDomainEdit"_s, m_sample.cluster.domain);
     m_person->fill(u"sparkMasterCountEdit"_s, QString::number(m_sample.spark.masterCount));
     m_person->fill(u"sparkSymbolicLinkEdit"_s, m_sample.spark.symbolicLink);
+    QVERIFY(m_person->driver().wizard().goToStep(u"deployment-synchronizer"_s));
     goOnTo(u"topology"_s);
 }
 

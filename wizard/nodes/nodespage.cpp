@@ -6,12 +6,14 @@
 #include "look/icons.h"
 #include "look/shortcut.h"
 #include "nodes/addrangepopover.h"
+#include "nodes/advancedrows.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
 #include "nodes/pastepopover.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
+#include "widgets/form.h"
 #include "widgets/issuestrip.h"
 #include "widgets/toolrow.h"
 
@@ -30,20 +32,22 @@ namespace das {
 namespace {
 
 const QStringList kNameProbes{u"hosts"_s};
+const QStringList kAdvancedKeys{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
+constexpr int kAdvancedTab = 2; ///< after those of NodeView
 
 } // namespace
 
 NodesPage::NodesPage(PlanSession &session)
     : PlanPage(session,
                {stepTitle(), tr("One row per node. Select several rows to change them together.")},
-               {u"nodes"_s}),
+               QStringList(u"nodes"_s) + kAdvancedKeys),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
       m_actions(new NodeActions(session, *m_model, *m_table)),
-      m_tabs(newTabBar(u"nodesViewTabs"_s, tr("Columns of the table"),
-                       {tr("Roles and ports"), tr("Names and paths")})),
+      m_tabs(newTabBar(u"nodesViewTabs"_s, tr("View"),
+                       {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
       // The pattern may be one of fewer nodes.
-      m_issues(newIssueStrip(prefixes() + QStringList(u"pattern"_s), u"nodesFindings"_s)),
+      m_issues(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
       m_range(new AddRangePopover(session, this)),
       m_names(ConnectionTests::of(session))
 {
@@ -54,10 +58,7 @@ NodesPage::NodesPage(PlanSession &session)
     body()->addLayout(top, 1);
     body()->addWidget(m_issues);
     buildEmptyState();
-    connect(m_tabs, &QTabBar::currentChanged, this, [this](int tab) {
-        m_table->setView(static_cast<NodeView>(tab));
-        showTabStates();
-    });
+    connect(m_tabs, &QTabBar::currentChanged, this, &NodesPage::showTab);
     connect(m_table, &NodeTable::viewChanged, this,
             [this](NodeView view) { m_tabs->setCurrentIndex(static_cast<int>(view)); });
     connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPaste);
@@ -71,6 +72,10 @@ NodesPage::NodesPage(PlanSession &session)
     connect(m_range, &Popover::closed, this, [this] { m_rangeButton->setDown(false); });
     setTabOrder(m_tabs, m_table);
     m_issues->giveWayTo(*m_table);
+    m_form = addForm(top);
+    m_form->addGap();
+    m_form->hide();
+    m_advanced = new AdvancedRows(*m_form);
     showNameTest();
 }
 
@@ -87,6 +92,12 @@ bool NodesPage::focusWhere(const QString &where)
 {
     if (!isUnder(where, prefixes()))
         return false;
+    if (isUnder(where, kAdvancedKeys)) {
+        m_tabs->setCurrentIndex(kAdvancedTab);
+        return PlanPage::focusWhere(where);
+    }
+    if (m_tabs->currentIndex() == kAdvancedTab)
+        m_tabs->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
     m_table->goTo(m_model->cellOf(where));
     return true;
@@ -110,12 +121,13 @@ void NodesPage::load(const ClusterPlan &plan)
         !std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::database));
     m_empty->setVisible(plan.nodes.isEmpty());
     m_actions->refresh();
+    m_advanced->load(plan);
     showTabStates();
 }
 
 void NodesPage::keyPressEvent(QKeyEvent *event)
 {
-    if (event->matches(QKeySequence::Paste))
+    if (event->matches(QKeySequence::Paste) && m_table->isVisible())
         m_actions->pasteRows()->trigger();
     else
         PlanPage::keyPressEvent(event);
@@ -185,6 +197,20 @@ void NodesPage::buildEmptyState()
     connect(paste, &QPushButton::clicked, m_actions->pasteRows(), &QAction::trigger);
 }
 
+/// "Advanced" is a form in the place of the table and its tools.
+void NodesPage::showTab(int tab)
+{
+    const bool isTable = tab != kAdvancedTab;
+    for (QWidget *tool :
+         m_tabs->parentWidget()->findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
+        tool->setVisible(isTable || tool == m_tabs);
+    m_table->setVisible(isTable);
+    m_form->setVisible(!isTable);
+    if (isTable)
+        m_table->setView(static_cast<NodeView>(tab));
+    showTabStates();
+}
+
 void NodesPage::openRange(QWidget *anchor)
 {
     const int row = m_table->currentIndex().row();
@@ -195,8 +221,11 @@ void NodesPage::openRange(QWidget *anchor)
 /// The tab that is not seen says that something is wrong there.
 void NodesPage::showTabStates()
 {
+    const QList<Issue> advanced = session().issuesUnder(kAdvancedKeys); // errors first
+    const Severity ofAdvanced = advanced.isEmpty() ? Severity::Hint : advanced.first().severity;
     for (int tab = 0; tab < m_tabs->count(); ++tab) {
-        const std::optional<Severity> worst = m_model->worstIn(static_cast<NodeView>(tab));
+        const std::optional<Severity> worst =
+            tab == kAdvancedTab ? ofAdvanced : m_model->worstIn(static_cast<NodeView>(tab));
         const bool tells = worst && *worst != Severity::Hint && tab != m_tabs->currentIndex();
         m_tabs->setTabIcon(tab, tells ? icon(iconNameOf(*worst)) : QIcon());
     }

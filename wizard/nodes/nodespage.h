@@ -8,6 +8,7 @@ class QToolButton;
 namespace das {
 
 class AddRangePopover;
+class AdvancedRows;
 class ConnectionTests;
 class EmptyState;
 class IssueStrip;
@@ -37,6 +38,7 @@ private:
     QWidget *buildTools();
     QToolButton *addTool(QLayout *tools, QAction *action, bool hasWords);
     void buildEmptyState();
+    void showTab(int tab);
     void openRange(QWidget *anchor);
     void showTabStates();
     void showNameTest();
@@ -54,6 +56,8 @@ private:
     QToolButton *m_addButton = nullptr;
     QToolButton *m_rangeButton = nullptr;
     QToolButton *m_test = nullptr;
+    Form *m_form = nullptr;
+    AdvancedRows *m_advanced = nullptr;
 };
 
 } // namespace das

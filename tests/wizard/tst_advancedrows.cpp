@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-class TestClusterPage : public QObject {
+class TestAdvancedRows : public QObject {
     Q_OBJECT
 
 private slots:
@@ -40,7 +40,6 @@ private slots:
         QCOMPARE(plan.cluster.domain, u"orders.domain"_s);
         QCOMPARE(plan.spark.masterCount, 1);
         QCOMPARE(plan.spark.symbolicLink, u"/opt/das"_s);
-        QCOMPARE(driver.wizard().page(u"cluster"_s)->status().summary, u"1 Spark master"_s);
         QCOMPARE(driver.session().undoStack().count(), 3);
     }
 
@@ -86,9 +85,9 @@ private slots:
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         open(driver);
-        QVERIFY(driver.wizard().page(u"cluster"_s)->isComplete());
+        QVERIFY(driver.wizard().page(u"nodes"_s)->isComplete());
         driver.fill(u"clusterDomainEdit"_s, {});
-        QVERIFY(!driver.wizard().page(u"cluster"_s)->isComplete());
+        QVERIFY(!driver.wizard().page(u"nodes"_s)->isComplete());
         QVERIFY(driver.find(u"clusterDomainEditFinding"_s)->isVisible());
         driver.shot(u"cluster-error"_s);
     }
@@ -96,12 +95,12 @@ private slots:
 private:
     static void open(test::WizardDriver &driver)
     {
-        driver.session().markVisited(u"cluster"_s);
-        QVERIFY(driver.wizard().goToStep(u"cluster"_s));
+        driver.wizard().goToField(u"cluster/domain"_s);
+        QVERIFY(driver.find(u"clusterDomainEdit"_s)->isVisible());
     }
 };
 
 } // namespace das
 
-QTEST_MAIN(das::TestClusterPage)
-#include "tst_clusterpage.moc"
+QTEST_MAIN(das::TestAdvancedRows)
+#include "tst_advancedrows.moc"

@@ -1,4 +1,4 @@
-#include "cluster/clusterpage.h"
+#include "nodes/advancedrows.h"
 
 #include "widgets/form.h"
 
@@ -6,10 +6,7 @@
 
 namespace das {
 
-ClusterPage::ClusterPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(), tr("Settings shared by all nodes.")},
-               {u"cluster"_s, u"spark"_s, u"eventProcessor"_s}),
-      m_form(addForm())
+AdvancedRows::AdvancedRows(Form &form) : QObject(&form), m_form(&form)
 {
     FormRow *row = m_form->addRow();
     row->addLine(
@@ -49,7 +46,7 @@ ClusterPage::ClusterPage(PlanSession &session)
 }
 
 /// Only where HA mode has it (facts: event processing, state).
-void ClusterPage::addPersistence()
+void AdvancedRows::addPersistence()
 {
     m_persistence = m_form->addRow();
     m_persistence->addCheck({.label = tr("Persist event-processing stat&e"),
@@ -61,7 +58,7 @@ void ClusterPage::addPersistence()
     m_persistence->setExplanation(tr("Receivers in HA mode resume their queries after a restart."));
 }
 
-void ClusterPage::addSecureVault()
+void AdvancedRows::addSecureVault()
 {
     FormRow *row = m_form->addRow();
     row->addCheck({.label = tr("Encrypt passwords (Secure &Vault)"),
@@ -74,26 +71,10 @@ void ClusterPage::addSecureVault()
                            "keystore password."));
 }
 
-StepStatus ClusterPage::status() const
-{
-    return {.summary = tr("%n Spark masters", nullptr, plan().spark.masterCount)};
-}
-
-QString ClusterPage::helpText() const
-{
-    return tr(
-        "All nodes of a cluster have the same domain. Two clusters in one network need different "
-        "domains. Spark masters run on analyzers: one is active, the others are on standby. With "
-        "more masters than analyzers, Spark does not start. The symbolic link has the same path on "
-        "every node and points to the node's installation folder. From DAS 3.1.0 on, receivers in "
-        "HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts "
-        "the passwords on each node before the first start, as described in the runbook.");
-}
-
-void ClusterPage::load(const ClusterPlan &plan)
+void AdvancedRows::load(const ClusterPlan &plan)
 {
     m_form->load(plan);
-    const ProductProfile *profile = session().profile();
+    const ProductProfile *profile = m_form->session().profile();
     m_persistence->setVisible(profile != nullptr && profile->traits.haPersistence);
     const auto count = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
     m_analyzers->setText(tr("of %n analyzers", nullptr, count));
