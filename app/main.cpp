@@ -52,7 +52,8 @@ QStringList pageIds()
 }
 
 /// Pages that became parts of others, and the key of the plan file that each began with.
-const QHash<QString, QString> kFormerPages{{u"cluster"_s, u"cluster/domain"_s}};
+const QHash<QString, QString> kFormerPages{{u"product"_s, u"source"_s},
+                                           {u"cluster"_s, u"cluster/domain"_s}};
 
 constexpr std::chrono::minutes kRingPatience(2); // that unlocking the keyring may take
 constexpr int kPatience = 10000;                 // ms that a page may take to show everything
@@ -153,7 +154,7 @@ int main(int argc, char *argv[])
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshots))
-        return writeScreenshots(wizard, session, parser.value(screenshots));
+        return writeScreenshots(wizard, parser.value(screenshots));
     if (kFormerPages.contains(parser.value(page)))
         wizard.goToField(kFormerPages.value(parser.value(page)));
     else if (parser.isSet(page))

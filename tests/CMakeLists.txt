@@ -159,7 +159,7 @@ das_add_gui_test(wizard/tst_pastednodes LABELS gui)
 das_add_gui_test(wizard/tst_planrecovery LABELS gui)
 das_add_gui_test(wizard/tst_plansession LABELS gui)
 das_add_gui_test(wizard/tst_rememberedpasswords LABELS gui)
-das_add_gui_test(wizard/tst_productpage LABELS gui threads)
+das_add_gui_test(wizard/tst_packchoice LABELS gui threads)
 das_add_gui_test(wizard/tst_readcluster LABELS gui threads)
 # Not for the thread sanitizer: clang 14 has one that breaks where a thread starts a program.
 das_add_gui_test(wizard/tst_rollouttarget LABELS gui)

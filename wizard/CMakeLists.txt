@@ -76,9 +76,9 @@ add_library(das_wizard STATIC
     nodes/suggestions.cpp
     product/homewatch.cpp
     product/jarbutton.cpp
+    product/packchoice.cpp
     product/packinspection.cpp
     product/packview.cpp
-    product/productpage.cpp
     review/changesjob.cpp
     review/changespage.cpp
     review/changetree.cpp

@@ -6,7 +6,6 @@
 #include "diagram/topologypage.h"
 #include "eventstore/eventstorepage.h"
 #include "nodes/nodespage.h"
-#include "product/productpage.h"
 #include "review/changespage.h"
 #include "runbook/runbookpage.h"
 #include "start/startpage.h"
@@ -33,7 +32,6 @@ const QList<PageEntry> &pageTable()
 {
     static const QList<PageEntry> pages{
         entry<StartPage>(u"start"_s, StepSection::Plan),
-        entry<ProductPage>(u"product"_s, StepSection::Plan),
         entry<DatabasesPage>(u"databases"_s, StepSection::Plan),
         entry<EventStorePage>(u"event-store"_s, StepSection::Plan),
         entry<NodesPage>(u"nodes"_s, StepSection::Plan),

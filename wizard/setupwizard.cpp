@@ -206,6 +206,7 @@ void SetupWizard::connectPages()
 {
     connect(m_pages, &WizardPages::made, this, [this](PlanPage *page) { connectPage(*page); });
     connect(m_pages, &WizardPages::allMade, this, [this] {
+        setTabOrders(); // the first page is complete only now
         refresh();
         if (!services())
             m_dialogs->showText(services().error().text(), {});

@@ -71,6 +71,21 @@ bool saysItsVersion(const QString &versionLine)
     return !versionLine.contains("${"_L1) && !versionLine.contains("SNAPSHOT"_L1);
 }
 
+/// The version in the name of an OSGi bundle of the server: "4.4.2" of
+/// "org.wso2.carbon.core_4.4.2.jar"; empty if it is not there.
+QString bundleVersion(const PackSource &pack, const QString &bundle)
+{
+    const QRegularExpression pattern(u'^' + QRegularExpression::escape(bundle) +
+                                     u"_(\\d+(?:\\.\\d+)*)[^/]*\\.jar$"_s);
+    for (const QString &folder :
+         {u"repository/components/plugins"_s, u"wso2/components/plugins"_s}) {
+        const QStringList names = pack.fileNames(folder).filter(pattern);
+        if (!names.isEmpty())
+            return pattern.match(names.first()).captured(1);
+    }
+    return {};
+}
+
 /// The version of Carbon's kernel; empty if nothing tells it.
 QString kernelOf(const PackSource &pack)
 {
@@ -194,19 +209,6 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told
         return refuse(*lacking);
     recognised.profile = found;
     return recognised;
-}
-
-QString bundleVersion(const PackSource &pack, const QString &bundle)
-{
-    const QRegularExpression pattern(u'^' + QRegularExpression::escape(bundle) +
-                                     u"_(\\d+(?:\\.\\d+)*)[^/]*\\.jar$"_s);
-    for (const QString &folder :
-         {u"repository/components/plugins"_s, u"wso2/components/plugins"_s}) {
-        const QStringList names = pack.fileNames(folder).filter(pattern);
-        if (!names.isEmpty())
-            return pattern.match(names.first()).captured(1);
-    }
-    return {};
 }
 
 } // namespace das

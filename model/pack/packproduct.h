@@ -22,8 +22,4 @@ struct RecognisedPack {
 /// bin/version.txt or it cannot be read.
 Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &told = {});
 
-/// The version in the name of an OSGi bundle of the server: "4.4.2" of
-/// "org.wso2.carbon.core_4.4.2.jar"; empty if it is not there.
-QString bundleVersion(const PackSource &pack, const QString &bundle);
-
 } // namespace das

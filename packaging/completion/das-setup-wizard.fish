@@ -1,6 +1,6 @@
 # fish completion for das-setup-wizard
 
-set -l pages start product databases event-store nodes deployment-synchronizer topology changes write \
+set -l pages start databases event-store nodes deployment-synchronizer topology changes write \
     next-steps verify
 
 complete -c das-setup-wizard -k -a '(__fish_complete_suffix .dasplan)'

@@ -14,7 +14,7 @@ Typist::Typist() : m_person(newPlan()) {}
 void Typist::planCluster(const ClusterNotes &notes)
 {
     const QList<std::function<void()>> steps{
-        [&] { goOnTo(u"product"_s); },
+
         [&] { enter(notes.pack); },
         [&] { goOnTo(u"databases"_s); },
         [&] { enter(notes.databaseHost); },

@@ -213,7 +213,7 @@ private slots:
         QTRY_COMPARE(sample.changes().state(), PlannedChanges::State::NotPossible);
         QVERIFY(sample.changes().error().text().contains(u"/no/such.zip"_s));
         sample.driver.shot(u"changes-no-pack"_s);
-        QCOMPARE(sample.driver.find<QPushButton>(u"goToCauseButton"_s)->text(), u"Go to Product"_s);
+        QCOMPARE(sample.driver.find<QPushButton>(u"goToCauseButton"_s)->text(), u"Go to Start"_s);
     }
 
     void looksAsDrawn()

@@ -548,7 +548,6 @@ void TestDatabasesPage::host_HasTheFocusFirst()
 {
     test::WizardDriver driver(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
     QApplication::setActiveWindow(&driver.wizard());
-    driver.session().markVisited(u"product"_s);
     QVERIFY(driver.wizard().goToStep(u"databases"_s));
     QTRY_COMPARE(QApplication::focusWidget(), driver.find(u"mysqlHostEdit"_s));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Backtab);

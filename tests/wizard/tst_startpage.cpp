@@ -179,7 +179,7 @@ private slots:
         const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
         QVERIFY_OK(zip);
         driver.dialogs().path = *zip;
-        driver.click(u"readPackButton"_s);
+        driver.click(u"chooseZipButton"_s);
         QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
         QCOMPARE(driver.session().plan().source, *zip);
         QCOMPARE(driver.step(), u"start"_s);
@@ -192,8 +192,8 @@ private slots:
         const QString path = driver.files().path(u"pack.zip"_s);
         QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFile));
         driver.dialogs().path = path;
-        driver.click(u"readPackButton"_s);
-        QTRY_COMPARE(driver.step(), u"product"_s);
+        driver.click(u"chooseZipButton"_s);
+        QTRY_COMPARE(driver.reason(), u"Choose another pack"_s);
     }
 
     void recent_plan_is_opened()

@@ -152,7 +152,6 @@ void WholeWayTest::choosePattern()
     QCOMPARE(m_person->plan().pattern, Pattern::MinimumHa);
     m_person->click(u"fully-distributedRadio"_s);
     QCOMPARE(m_person->plan().pattern, Pattern::FullyDistributed);
-    goOnTo(u"product"_s);
 }
 
 void WholeWayTest::choosePack()

@@ -77,7 +77,7 @@ void TestWizardHelp::aWrongCallIsExplained()
 {
     const Output page = run({u"--page"_s, u"nonsense"_s});
     QCOMPARE(page.exitCode, 2);
-    QVERIFY(page.err.contains(u"Unknown page nonsense. Pages: start, product, "_s));
+    QVERIFY(page.err.contains(u"Unknown page nonsense. Pages: start, databases, "_s));
     const Output option = run({u"--frob"_s});
     QCOMPARE(option.exitCode, 2);
     QVERIFY(option.err.contains(u"frob"_s));

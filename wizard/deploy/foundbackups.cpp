@@ -63,7 +63,7 @@ QJsonObject planOf(const RolloutRecord &record)
 QString stepOf(const QString &key)
 {
     static const QHash<QString, QString> others{
-        {u"product"_s, u"start"_s},          {u"source"_s, u"product"_s},
+        {u"product"_s, u"start"_s},          {u"source"_s, u"start"_s},
         {u"connections"_s, u"databases"_s},  {u"registry"_s, u"databases"_s},
         {u"eventStore"_s, u"event-store"_s}, {u"hosts"_s, u"event-store"_s},
         {u"cluster"_s, u"nodes"_s},          {u"spark"_s, u"nodes"_s},

@@ -10,14 +10,6 @@
 
 namespace das {
 
-/// A label and its text: "SVN client", "not in the pack, chosen on Deployment synchronizer".
-struct PackFact {
-    QString label;
-    QString text;
-
-    bool operator==(const PackFact &) const = default;
-};
-
 enum class PackOutcome : quint8 { Recognised, Unclear, NotSupported, Missing, Unreadable };
 
 /// What was found at the path of a stock pack.
@@ -27,16 +19,12 @@ struct PackInspection {
     QString productId;      ///< of the recognised profile
     QStringList candidates; ///< ids of those that an unclear pack may be
     Issue problem;          ///< why it is not recognised
-    QList<PackFact> facts;  ///< of a recognised pack
     PackSurvey survey;      ///< what the rules judge, or why the pack is of no use
 };
 
 /// Opens the pack at `path`, recognises it and looks through it. `product`: which it is, where it
 /// does not tell; may be empty. It reads files: not for the GUI thread.
 PackInspection inspectPack(const QString &path, const QString &product);
-
-/// What a plan for this product has that plans for others have not, one sentence or two each.
-QStringList versionNotes(const ProductProfile &profile);
 
 /// "WSO2 Data Analytics Server" of "WSO2 Data Analytics Server v3.0.0".
 QString productName(const ProductProfile &profile);

@@ -289,10 +289,8 @@ void ChangesPage::showNotPossible()
         new EmptyState(error.file.isEmpty() ? u"hint"_s : u"error"_s,
                        tr("The changes are not available yet"), error.text(), m_noticeHost);
     const QString step = m_changes.stepToFix();
-    QString name = tr("Go to Product");
-    if (step == "start"_L1)
-        name = tr("Go to Start");
-    else if (step == "databases"_L1)
+    QString name = tr("Go to Start");
+    if (step == "databases"_L1)
         name = tr("Go to Databases");
     else if (step == "deployment-synchronizer"_L1)
         name = tr("Go to Deployment synchronizer");

@@ -35,7 +35,7 @@ void PlannedChanges::request()
     if (input.profile == nullptr)
         return setNotPossible({tr("Choose a supported product")}, u"start"_s);
     if (input.source.isEmpty())
-        return setNotPossible({tr("Choose a product pack")}, u"product"_s);
+        return setNotPossible({tr("Choose a product pack")}, u"start"_s);
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
     for (const QString &name : databasePasswordNames(input.plan) + QStringList(kSvnPasswordName)) {
@@ -97,7 +97,7 @@ QString PlannedChanges::stepOf(const Error &error) const
     if (error.message.startsWith("svn."_L1) ||
         input.plan.deploymentSync.clientJars.contains(error.file))
         return u"deployment-synchronizer"_s;
-    return u"product"_s;
+    return u"start"_s;
 }
 
 } // namespace das

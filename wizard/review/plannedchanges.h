@@ -32,7 +32,7 @@ public:
     const ClusterPreview &preview() const { return m_preview; }
     /// Why they are not possible.
     const Error &error() const { return m_error; }
-    /// The step on which that is put right: "product".
+    /// The step on which that is put right: "start".
     const QString &stepToFix() const { return m_stepToFix; }
     /// The passwords for which kPasswordNotGiven stands: of the databases, of "Subversion".
     QStringList missingPasswords() const;

@@ -7,12 +7,10 @@
 #include "start/startplan.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
-#include "widgets/wrappingrow.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QPushButton>
 #include <QStandardItemModel>
 #include <QStyledItemDelegate>
 
@@ -94,21 +92,13 @@ QStandardItemModel *newFamilyModel(QObject *parent)
 
 } // namespace
 
-ProductChoice::ProductChoice(PlanSession &session) : m_session(session)
-{
-    setMinimumHeight(Grid(this).g(1.5)); // of its buttons, before they are there
-}
-
-void ProductChoice::build()
+ProductChoice::ProductChoice(PlanSession &session)
+    : m_session(session),
+      m_family(new QComboBox),
+      m_version(new QComboBox)
 {
     const Grid grid(this);
-    setMinimumHeight(0); // the layout knows it now
-    m_family = new QComboBox;
-    m_version = new QComboBox;
-    auto *parts = new WrappingRow(2.0 / 3, this);
-    auto *row = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
-    parts->addLayout(row);
-    parts->setAlignment(row, Qt::AlignLeft);
+    auto *row = newLayout<QHBoxLayout>(this, 2.0 / 3);
     const auto add = [&](const QString &text, QComboBox *combo, const QString &name, int width) {
         auto *label = new QLabel(text);
         label->setBuddy(combo);
@@ -125,25 +115,14 @@ void ProductChoice::build()
     setHelp(*m_family, tr("The product on the nodes. It determines which files change and which "
                           "deployment patterns are available."));
     setHelp(*m_version, tr("The version that is installed on the nodes."));
-    row = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
-    parts->addLayout(row);
-    row->addWidget(new QLabel(tr("or")));
-    QPushButton *pack =
-        newButton(tr("Detect from product &pack..."), u"readPackButton"_s, u"folder"_s);
-    row->addWidget(pack);
     row->addStretch();
     connect(m_family, &QComboBox::activated, this, &ProductChoice::chooseFamily);
     connect(m_version, &QComboBox::activated, this,
             [this](int index) { choose(m_version->itemData(index).toString()); });
-    connect(pack, &QPushButton::clicked, this, &ProductChoice::packRequested);
 }
 
 void ProductChoice::load(const ClusterPlan &plan)
 {
-    if (m_session.isCheckDue())
-        return; // the window comes first
-    if (m_family == nullptr)
-        build();
     const auto *family = std::ranges::find_if(kFamilies, [&plan](const ProductFamily &candidate) {
         return plan.product.startsWith(candidate.idPrefix);
     });

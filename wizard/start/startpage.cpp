@@ -1,7 +1,6 @@
 #include "start/startpage.h"
 
-#include "look/shortcut.h"
-#include "product/productpage.h"
+#include "product/packchoice.h"
 #include "profile/productprofile.h"
 #include "recentplans.h"
 #include "start/importissues.h"
@@ -20,10 +19,13 @@
 
 #include <QCheckBox>
 #include <QDragEnterEvent>
+#include <QFileInfo>
 #include <QHBoxLayout>
+#include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QUrl>
 #include <QVBoxLayout>
 
 namespace das {
@@ -47,9 +49,12 @@ constexpr std::array kPatterns{
     PatternText{Pattern::Custom, QT_TRANSLATE_NOOP("das::StartPage", "&Custom"),
                 QT_TRANSLATE_NOOP("das::StartPage", "Any number of nodes with any mix of roles.")}};
 
-const PatternText &textOf(Pattern pattern)
+/// The one file that is dragged, unless it is a plan, which the window opens.
+QString draggedZip(const QMimeData &data)
 {
-    return *std::ranges::find(kPatterns, pattern, &PatternText::pattern);
+    const QString path =
+        data.urls().size() == 1 ? data.urls().constFirst().toLocalFile() : QString();
+    return QFileInfo(path).isFile() && !path.endsWith(".dasplan"_L1) ? path : QString();
 }
 
 } // namespace
@@ -58,11 +63,11 @@ StartPage::StartPage(PlanSession &session)
     : PlanPage(
           session,
           {stepTitle(), tr("Choose a product and a deployment pattern, or open an existing plan.")},
-          {u"product"_s, u"pattern"_s}),
+          {u"source"_s, u"product"_s, u"pattern"_s}),
       m_recent(new RecentPlans(this))
 {
     const Grid grid(this);
-    addProduct();
+    body()->addSpacing(grid.g(4.3)); // until addProduct()
     body()->addSpacing(grid.g(1.0 / 2));
     addCards();
     body()->addSpacing(grid.g(2.0 / 5));
@@ -70,7 +75,7 @@ StartPage::StartPage(PlanSession &session)
     m_sample->setObjectName(u"sampleValuesCheck"_s);
     connect(m_sample, &QCheckBox::clicked, this, &StartPage::fillIn);
     body()->addWidget(m_sample);
-    body()->addWidget(newIssueStrip(prefixes(), u"startFindings"_s));
+    body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
     body()->addSpacing(grid.g(1.25));
     addReading();
     addRecentPlans();
@@ -81,16 +86,36 @@ StartPage::StartPage(PlanSession &session)
         showReading();
     });
     showReading();
+    connect(&session, &PlanSession::issuesChanged, this, &StartPage::addProduct);
+    addProduct();
 }
 
 StepStatus StartPage::status() const
 {
-    return {.summary = withoutShortcut(tr(textOf(plan().pattern).title))};
+    return m_pack == nullptr ? StepStatus{.state = StepState::NotVisited} : m_pack->status();
+}
+
+QString StartPage::reasonNotReady() const
+{
+    return m_pack == nullptr ? QString() : m_pack->reasonNotReady();
+}
+
+bool StartPage::focusWhere(const QString &where)
+{
+    if (m_pack == nullptr || where != "source"_L1)
+        return false;
+    m_pack->findChild<QLineEdit *>()->setFocus(Qt::OtherFocusReason);
+    return true;
 }
 
 QString StartPage::helpText() const
 {
-    return tr("Choose the product on the nodes and how the roles are spread over them. You can "
+    return tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
+              "was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines "
+              "which files change. Do not use a pack that has been started: all nodes would share "
+              "its node ID. You can plan without a pack, but not create bundles.") +
+           u"\n\n"_s +
+           tr("Choose the product on the nodes and how the roles are spread over them. You can "
               "change everything later. The sample values come from WSO2's seven-node guide; use "
               "them only to try DAS Setup. A plan is one file without passwords. Open plan opens a "
               "saved plan. Import existing cluster creates a plan from installation folders that "
@@ -100,7 +125,10 @@ QString StartPage::helpText() const
 
 void StartPage::load(const ClusterPlan &plan)
 {
-    m_product->load(plan);
+    if (m_pack != nullptr) {
+        m_pack->load(plan);
+        m_product->load(plan);
+    }
     if (m_recentList == nullptr && !session().isCheckDue())
         loadRecentPlans(); // whose products are in the profiles
     const ProductProfile *profile = session().isCheckDue() ? nullptr : session().profile();
@@ -133,7 +161,7 @@ void StartPage::showEvent(QShowEvent *event)
 
 void StartPage::dragEnterEvent(QDragEnterEvent *event)
 {
-    if (!draggedFolders(*event->mimeData()).isEmpty())
+    if (!draggedFolders(*event->mimeData()).isEmpty() || !draggedZip(*event->mimeData()).isEmpty())
         event->acceptProposedAction();
     else
         event->ignore(); // the window opens plans
@@ -141,6 +169,10 @@ void StartPage::dragEnterEvent(QDragEnterEvent *event)
 
 void StartPage::dropEvent(QDropEvent *event)
 {
+    if (const QString zip = draggedZip(*event->mimeData()); !zip.isEmpty() && m_pack != nullptr) {
+        event->acceptProposedAction();
+        return m_pack->choose(zip);
+    }
     const QStringList folders = draggedFolders(*event->mimeData());
     if (folders.isEmpty()) {
         event->ignore();
@@ -150,11 +182,29 @@ void StartPage::dropEvent(QDropEvent *event)
     readCluster(folders);
 }
 
+/// Once the window is there: both need the profiles, which take long to read.
 void StartPage::addProduct()
 {
+    if (m_product != nullptr || session().isCheckDue())
+        return;
+    const QList<QWidget *> later = tabStops();
     m_product = new ProductChoice(session());
-    connect(m_product, &ProductChoice::packRequested, this, &StartPage::choosePack);
-    body()->addWidget(m_product);
+    m_pack = new PackChoice(*this, session());
+    delete body()->takeAt(0);
+    body()->insertWidget(0, m_pack);
+    body()->insertWidget(1, m_product);
+    m_product->findChild<QLabel *>()->setMinimumWidth(
+        m_pack->findChild<QLabel *>()->sizeHint().width());
+    QList<QWidget *> stops = tabStops();
+    stops.removeIf([&later](const QWidget *stop) { return later.contains(stop); });
+    stops += later;
+    for (qsizetype i = 1; i < stops.size(); ++i)
+        setTabOrder(stops[i - 1], stops[i]);
+    if (!isVisible())
+        return;
+    reload();
+    m_pack->show();
+    focusStart();
 }
 
 void StartPage::addCards()
@@ -219,15 +269,6 @@ void StartPage::choosePattern(Pattern pattern)
         else
             changed.pattern = pattern;
     });
-}
-
-void StartPage::choosePack()
-{
-    dialogs().openFile(tr("Choose the product pack"), tr("Zip files (*.zip);;All files (*)"),
-                       u"packs"_s, [this](const QString &path) {
-                           session().endMerge();
-                           ProductPage::choosePack(session(), path);
-                       });
 }
 
 void StartPage::fillIn(bool withSampleValues)

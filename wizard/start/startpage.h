@@ -13,6 +13,7 @@ class QPushButton;
 namespace das {
 
 class ChoiceCard;
+class PackChoice;
 class ProductChoice;
 class ReadClusterPopover;
 class ImportIssues;
@@ -30,6 +31,8 @@ public:
     static QString stepTitle() { return tr("Start"); }
 
     StepStatus status() const override;
+    QString reasonNotReady() const override;
+    bool focusWhere(const QString &where) override;
     QString helpText() const override;
 
 protected:
@@ -44,7 +47,6 @@ private:
     void addReading();
     void addRecentPlans();
     void choosePattern(Pattern pattern);
-    void choosePack();
     void fillIn(bool withSampleValues);
     void loadRecentPlans();
     void readCluster(const QStringList &homes);
@@ -52,6 +54,7 @@ private:
     void showReading();
     void showIssues();
 
+    PackChoice *m_pack = nullptr;
     ProductChoice *m_product = nullptr;
     QList<ChoiceCard *> m_cards; ///< in the order of Pattern
     QCheckBox *m_sample = nullptr;

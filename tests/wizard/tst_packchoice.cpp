@@ -68,7 +68,7 @@ bool isSeen(const QWidget *widget)
 QStringList seenTexts(test::WizardDriver &driver, const QString &name)
 {
     QStringList texts;
-    const auto labels = driver.wizard().page(u"product"_s)->findChildren<QLabel *>(name);
+    const auto labels = driver.wizard().page(u"start"_s)->findChildren<QLabel *>(name);
     for (const QLabel *label : labels) {
         if (label->isVisible())
             texts.append(label->text());
@@ -76,15 +76,9 @@ QStringList seenTexts(test::WizardDriver &driver, const QString &name)
     return texts;
 }
 
-bool goToPage(test::WizardDriver &driver)
-{
-    driver.session().markVisited(u"product"_s);
-    return driver.wizard().goToStep(u"product"_s);
-}
-
 } // namespace
 
-class TestProductPage : public QObject {
+class TestPackChoice : public QObject {
     Q_OBJECT
 
 private slots:
@@ -105,13 +99,11 @@ private slots:
     void missing_jars_are_told_where_they_are_chosen();
     void homes_of_this_machine_are_looked_through();
     void only_the_last_path_counts();
-    void every_version_has_its_notes();
 };
 
-void TestProductPage::choosing_a_pack_sets_source_and_product_in_one_step()
+void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     const ClusterPlan before = driver.session().plan();
     const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
     QVERIFY_OK(zip);
@@ -128,10 +120,9 @@ void TestProductPage::choosing_a_pack_sets_source_and_product_in_one_step()
     QCOMPARE(driver.session().plan(), before);
 }
 
-void TestProductPage::typing_a_path_is_one_step()
+void TestPackChoice::typing_a_path_is_one_step()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     const QString folder = samplePackWith(driver.files(), {});
     driver.fill(u"sourceEdit"_s, folder);
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
@@ -139,60 +130,56 @@ void TestProductPage::typing_a_path_is_one_step()
     QCOMPARE(driver.session().undoStack().count(), 1);
 }
 
-void TestProductPage::zip_can_be_dropped()
+void TestPackChoice::zip_can_be_dropped()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
     QVERIFY_OK(zip);
     QMimeData data;
     data.setUrls({QUrl::fromLocalFile(*zip)});
     QDragEnterEvent enter(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"product"_s), &enter);
+    QApplication::sendEvent(driver.wizard().page(u"start"_s), &enter);
     QVERIFY(enter.isAccepted());
     QDropEvent drop(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"product"_s), &drop);
+    QApplication::sendEvent(driver.wizard().page(u"start"_s), &drop);
     QVERIFY(drop.isAccepted());
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
     QCOMPARE(driver.session().plan().source, *zip);
 }
 
-void TestProductPage::plan_file_is_not_taken_as_a_pack()
+void TestPackChoice::plan_file_is_not_taken_as_a_pack()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     QMimeData data;
     data.setUrls({QUrl::fromLocalFile(u"/somewhere/orders.dasplan"_s)});
     QDragEnterEvent enter(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-    QApplication::sendEvent(driver.wizard().page(u"product"_s), &enter);
+    QApplication::sendEvent(driver.wizard().page(u"start"_s), &enter);
     QVERIFY(driver.session().plan().source.isEmpty());
     QVERIFY(driver.find<QLineEdit>(u"sourceEdit"_s)->text().isEmpty());
 }
 
-void TestProductPage::sample_pack_is_written_beside_the_plan()
+void TestPackChoice::sample_pack_is_written_beside_the_plan()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     QVERIFY_OK(driver.session().save(driver.files().path(u"orders.dasplan"_s)));
-    QVERIFY(goToPage(driver));
     driver.click(u"samplePackButton"_s);
     const QString expected = driver.files().path(u"wso2das-3.0.0-sample.zip"_s);
     QCOMPARE(driver.session().plan().source, expected);
     QVERIFY(QFileInfo::exists(expected));
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
-    QVERIFY(!isSeen(driver.find(u"samplePackButton"_s)->parentWidget()));
+    QVERIFY(!isSeen(driver.find(u"samplePackButton"_s)));
 }
 
-void TestProductPage::sample_pack_without_a_plan_file_goes_to_the_data_folder()
+void TestPackChoice::sample_pack_without_a_plan_file_goes_to_the_data_folder()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     driver.click(u"samplePackButton"_s);
     QVERIFY(QFileInfo(driver.session().plan().source).isAbsolute());
     QVERIFY(QFileInfo::exists(driver.session().plan().source));
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
 }
 
-void TestProductPage::pack_that_is_of_no_use_keeps_next_off_data()
+void TestPackChoice::pack_that_is_of_no_use_keeps_next_off_data()
 {
     QTest::addColumn<QString>("versionLine"); // empty: a zip that is none
     QTest::addColumn<QString>("title");
@@ -207,13 +194,12 @@ void TestProductPage::pack_that_is_of_no_use_keeps_next_off_data()
                                 << u"cannot be opened as a zip"_s;
 }
 
-void TestProductPage::pack_that_is_of_no_use_keeps_next_off()
+void TestPackChoice::pack_that_is_of_no_use_keeps_next_off()
 {
     QFETCH(const QString, versionLine);
     QFETCH(const QString, title);
     QFETCH(const QString, detail);
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
-    QVERIFY(goToPage(driver));
     QString path = driver.files().path(u"pack.zip"_s);
     if (versionLine.isEmpty())
         QVERIFY_OK(writeFile(path, "PK but no zip", kPublicFile));
@@ -226,13 +212,12 @@ void TestProductPage::pack_that_is_of_no_use_keeps_next_off()
     QVERIFY(!driver.isNextEnabled());
     QVERIFY(!driver.reason().isEmpty());
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
-    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, StepState::Error);
+    QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Error);
 }
 
-void TestProductPage::pack_that_does_not_tell_its_version_is_asked_about()
+void TestPackChoice::pack_that_does_not_tell_its_version_is_asked_about()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     const QString folder = samplePackWith(driver.files(), {});
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s, "${product.name} v1", kPublicFile));
     driver.fill(u"sourceEdit"_s, folder);
@@ -246,34 +231,31 @@ void TestProductPage::pack_that_does_not_tell_its_version_is_asked_about()
     QTRY_VERIFY(driver.isNextEnabled());
 }
 
-void TestProductPage::missing_pack_is_a_warning()
+void TestPackChoice::missing_pack_is_a_warning()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s, u"/nowhere/wso2das-3.1.0.zip"_s));
-    QVERIFY(goToPage(driver));
     QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
                  QStringList{u"/nowhere/wso2das-3.1.0.zip does not exist"_s});
     QVERIFY(driver.isNextEnabled());
-    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, StepState::Warning);
-    QVERIFY(isSeen(driver.find(u"samplePackButton"_s)->parentWidget()));
+    QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Warning);
+    QVERIFY(isSeen(driver.find(u"samplePackButton"_s)));
 }
 
-void TestProductPage::window_can_close_while_a_missing_pack_is_looked_for()
+void TestPackChoice::window_can_close_while_a_missing_pack_is_looked_for()
 {
     {
         test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s, u"/nowhere/pack.zip"_s));
-        QVERIFY(goToPage(driver));
     }
     // What the worker found has no page to go to any more.
     QVERIFY(QThreadPool::globalInstance()->waitForDone());
     QCoreApplication::processEvents();
 }
 
-void TestProductPage::pack_of_another_version_offers_its_product()
+void TestPackChoice::pack_of_another_version_offers_its_product()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     const QString folder = samplePackWith(driver.files(), {});
     driver.session().start(planFor(u"wso2das-3.1.0"_s, folder));
-    QVERIFY(goToPage(driver));
     QTRY_COMPARE(seenTexts(driver, u"noticeTitle"_s),
                  QStringList{u"The plan is for WSO2 DAS 3.1.0, but the pack is WSO2 DAS 3.0.0"_s});
     // Looking at a plan does not change it.
@@ -285,7 +267,7 @@ void TestProductPage::pack_of_another_version_offers_its_product()
     QTRY_VERIFY(seenTexts(driver, u"noticeTitle"_s).isEmpty());
 }
 
-void TestProductPage::trace_of_a_server_is_named_data()
+void TestPackChoice::trace_of_a_server_is_named_data()
 {
     QTest::addColumn<QString>("version");
     QTest::addColumn<QStringList>("files");
@@ -306,7 +288,7 @@ void TestProductPage::trace_of_a_server_is_named_data()
         << u"3.0.0"_s << QStringList{conf + u"etc/hazelcast.xml"_s} << QString();
 }
 
-void TestProductPage::trace_of_a_server_is_named()
+void TestPackChoice::trace_of_a_server_is_named()
 {
     QFETCH(const QString, version);
     QFETCH(QStringList, files);
@@ -316,20 +298,17 @@ void TestProductPage::trace_of_a_server_is_named()
     const QString folder = samplePackWith(driver.files(), files);
     QVERIFY_OK(writeFile(folder + u"/bin/version.txt"_s,
                          "WSO2 Data Analytics Server v" + version.toUtf8(), kPublicFile));
-    QVERIFY(goToPage(driver));
     driver.fill(u"sourceEdit"_s, folder);
     QTRY_VERIFY(!seenTexts(driver, u"recognisedTitle"_s).isEmpty());
     const QStringList notices = seenTexts(driver, u"noticeTitle"_s);
     QCOMPARE_EQ(notices.size(), notice.isEmpty() ? 0 : 1);
     QVERIFY(driver.isNextEnabled());
-    const QList<Issue> own = driver.wizard().page(u"product"_s)->ownIssues();
+    const QList<Issue> own = driver.wizard().page(u"start"_s)->ownIssues();
     QCOMPARE_EQ(own.size(), notices.size());
     if (notice.isEmpty())
         return;
     QVERIFY2(notices.first().contains(notice), qPrintable(notices.first()));
     QCOMPARE(own.first().message, notices.first());
-    // The field itself says nothing: the panel does.
-    QVERIFY(!isSeen(driver.find(u"sourceEditFinding"_s)));
 
     // It is among all issues, and leads back here.
     driver.session().markVisited(u"nodes"_s);
@@ -340,13 +319,12 @@ void TestProductPage::trace_of_a_server_is_named()
                                                        notices.first(), -1, Qt::MatchExactly);
     QCOMPARE_EQ(found.size(), 1);
     emit list->activated(found.first());
-    QCOMPARE(driver.wizard().currentStepId(), u"product"_s);
+    QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
 }
 
-void TestProductPage::missing_jars_are_told_where_they_are_chosen()
+void TestPackChoice::missing_jars_are_told_where_they_are_chosen()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
-    QVERIFY(goToPage(driver));
     driver.fill(u"sourceEdit"_s, samplePackWith(driver.files(), {}));
     // At once: nothing that is still to be typed brings them.
     QTRY_VERIFY(!driver.session().issuesUnder({u"connections/main/driverJar"_s}).isEmpty());
@@ -361,7 +339,7 @@ void TestProductPage::missing_jars_are_told_where_they_are_chosen()
     QVERIFY(driver.session().issuesUnder({u"connections/main/driverJar"_s}).isEmpty());
 }
 
-void TestProductPage::homes_of_this_machine_are_looked_through()
+void TestPackChoice::homes_of_this_machine_are_looked_through()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
     const QString folder =
@@ -384,10 +362,9 @@ void TestProductPage::homes_of_this_machine_are_looked_through()
     QCOMPARE(rules(), QStringList());
 }
 
-void TestProductPage::only_the_last_path_counts()
+void TestPackChoice::only_the_last_path_counts()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
-    QVERIFY(goToPage(driver));
     driver.dialogs().path = samplePackWith(driver.files(), {});
     driver.click(u"chooseFolderButton"_s);
     driver.dialogs().path = packFolder(driver.files(), u"WSO2 API Manager v2.1.0"_s);
@@ -397,16 +374,7 @@ void TestProductPage::only_the_last_path_counts()
     QCOMPARE(driver.session().plan().source, driver.dialogs().path);
 }
 
-void TestProductPage::every_version_has_its_notes()
-{
-    for (const ProductProfile &profile : builtInProfiles()) {
-        const QString notes = versionNotes(profile).join(u' ');
-        QCOMPARE(notes.contains(u"index files in HDFS"_s), profile.traits.analyticsFileSystem);
-        QCOMPARE(notes.contains(u"an additional step"_s), !profile.traits.strictScript);
-    }
-}
-
 } // namespace das
 
-QTEST_MAIN(das::TestProductPage)
-#include "tst_productpage.moc"
+QTEST_MAIN(das::TestPackChoice)
+#include "tst_packchoice.moc"

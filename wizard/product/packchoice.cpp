@@ -1,21 +1,19 @@
-#include "product/productpage.h"
+#include "product/packchoice.h"
 
 #include "export/samplepackzip.h"
 #include "look/icons.h"
 #include "product/packview.h"
 #include "start/startplan.h"
 #include "steps/stepstatus.h"
-#include "validate/validate.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
-#include "widgets/form.h"
+#include "widgets/wrappingrow.h"
 
 #include <QAction>
 #include <QDir>
-#include <QDragEnterEvent>
 #include <QFileInfo>
+#include <QLabel>
 #include <QLineEdit>
-#include <QMimeData>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QStandardPaths>
@@ -31,36 +29,22 @@ namespace {
 
 const QString kMergeKey = u"source"_s;
 
-/// The one file or folder that is dragged, unless it is a plan, which the window opens.
-QString draggedPack(const QMimeData &data)
-{
-    const QList<QUrl> urls = data.urls();
-    if (urls.size() != 1 || !urls.first().isLocalFile())
-        return {};
-    const QString path = urls.first().toLocalFile();
-    return path.endsWith(".dasplan"_L1) ? QString() : path;
-}
-
 } // namespace
 
-ProductPage::ProductPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(), tr("The zip or folder from WSO2.")}, {u"source"_s}),
-      m_form(addForm())
+PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_session(session)
 {
-    setAcceptDrops(true);
-    m_form->leaveOut([](const Issue &issue) { return isPackRule(issue.id); });
-    addPackRow();
-    addSampleRow();
+    auto *column = newLayout<QVBoxLayout>(this, 0);
+    column->addLayout(newPathRow());
     m_view = new PackView;
-    connect(m_view, &PackView::productChosen, this, &ProductPage::adoptProduct);
+    connect(m_view, &PackView::productChosen, this, &PackChoice::adoptProduct);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_watcher.isCanceled())
             inspected(m_watcher.result());
     });
-    m_form->addWidget(m_view);
+    column->addWidget(m_view);
     m_typing.setSingleShot(true);
     m_typing.setInterval(300ms);
-    connect(&m_typing, &QTimer::timeout, this, &ProductPage::followSource);
+    connect(&m_typing, &QTimer::timeout, this, &PackChoice::followSource);
     m_reading.setSingleShot(true);
     m_reading.setInterval(400ms);
     connect(&m_reading, &QTimer::timeout, this, [this] { m_view->showReading(m_wanted); });
@@ -75,13 +59,14 @@ ProductPage::ProductPage(PlanSession &session)
     follow();
 }
 
-StepStatus ProductPage::status() const
+StepStatus PackChoice::status() const
 {
-    const ProductProfile *profile = session().profile();
+    const ProductProfile *profile = m_session.profile();
     const QString title = profile != nullptr ? profile->title : plan().product;
+    if (m_wanted.isEmpty())
+        return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};
     if (!m_inspection)
-        return {.summary = title,
-                .state = m_wanted.isEmpty() ? StepState::Complete : StepState::Running};
+        return {.summary = title, .state = StepState::Running};
     switch (m_inspection->outcome) {
     case PackOutcome::Recognised:
         if (m_inspection->productId != plan().product)
@@ -99,7 +84,7 @@ StepStatus ProductPage::status() const
     return {.summary = tr("Pack not found"), .state = StepState::Warning};
 }
 
-QString ProductPage::reasonNotReady() const
+QString PackChoice::reasonNotReady() const
 {
     if (!m_inspection)
         return m_wanted.isEmpty() ? QString() : tr("Reading the product pack");
@@ -120,42 +105,18 @@ QString ProductPage::reasonNotReady() const
     return {};
 }
 
-QString ProductPage::helpText() const
+void PackChoice::load(const ClusterPlan &plan)
 {
-    return tr("Choose the product pack: the zip that you downloaded from WSO2, or the folder it "
-              "was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines "
-              "which files change. Do not use a pack that has been started: all nodes would share "
-              "its node ID. You can plan without a pack, but not create bundles.");
-}
-
-void ProductPage::load(const ClusterPlan &plan)
-{
-    m_form->load(plan);
+    if (m_path->text() != plan.source) {
+        const QSignalBlocker blocker(m_path);
+        m_path->setText(plan.source);
+    }
     if (!m_typing.isActive())
         followSource();
     showState();
 }
 
-void ProductPage::dragEnterEvent(QDragEnterEvent *event)
-{
-    if (!draggedPack(*event->mimeData()).isEmpty())
-        event->acceptProposedAction();
-    else
-        event->ignore();
-}
-
-void ProductPage::dropEvent(QDropEvent *event)
-{
-    const QString path = draggedPack(*event->mimeData());
-    if (path.isEmpty()) {
-        event->ignore();
-        return;
-    }
-    event->acceptProposedAction();
-    choose(path);
-}
-
-void ProductPage::addPackRow()
+QLayout *PackChoice::newPathRow()
 {
     m_path = new QLineEdit;
     m_path->setObjectName(u"sourceEdit"_s);
@@ -163,88 +124,89 @@ void ProductPage::addPackRow()
     m_path->setAcceptDrops(false); // a drop is a new pack, not more text
     m_sign = m_path->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
     m_sign->setVisible(false);
-    FormRow *row = m_form->addRow();
-    row->addField(tr("Product &pack"), m_path, u"source"_s, kToEdge,
-                  [this](const ClusterPlan &plan) {
-                      const QSignalBlocker blocker(m_path);
-                      if (m_path->text() != plan.source)
-                          m_path->setText(plan.source);
-                  });
-    row->setExplanation(tr("Choose a zip or an unpacked folder, or drop it on this page."));
-    connect(m_path, &QLineEdit::textChanged, this, &ProductPage::pathWasTyped);
+    m_path->setPlaceholderText(tr("The zip or folder from WSO2"));
+    m_path->setMinimumWidth(Grid(this).x(24));
+    connect(m_path, &QLineEdit::textChanged, this, &PackChoice::pathWasTyped);
     connect(m_path, &QLineEdit::editingFinished, this, [this] {
         if (m_typing.isActive())
             followSource();
         if (plan().source.startsWith(u'~')) // the plan may be read by another account
-            choosePack(session(), session().resolved(plan().source));
+            setSource(m_session.resolved(plan().source));
     });
-    connect(row->addButton(tr("Choose &zip..."), u"chooseZipButton"_s), &QPushButton::clicked, this,
-            &ProductPage::chooseFile);
-    connect(row->addButton(tr("Choose &folder..."), u"chooseFolderButton"_s), &QPushButton::clicked,
-            this, &ProductPage::chooseFolder);
+    auto *label = new QLabel(tr("Product &pack"));
+    label->setBuddy(m_path);
+    auto *field = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
+    field->addWidget(label);
+    field->addWidget(m_path, 1);
+    auto *buttons = newLayout<QHBoxLayout>();
+    const auto addButton = [&](const QString &text, const QString &name,
+                               void (PackChoice::*act)()) {
+        QPushButton *button = newButton(text, name);
+        connect(button, &QPushButton::clicked, this, act);
+        buttons->addWidget(button);
+        return button;
+    };
+    addButton(tr("Choose &zip..."), u"chooseZipButton"_s, &PackChoice::chooseFile);
+    addButton(tr("Choose folder..."), u"chooseFolderButton"_s, &PackChoice::chooseFolder);
+    m_sample = addButton(tr("Use sample"), u"samplePackButton"_s, &PackChoice::useSamplePack);
+    m_sample->setToolTip(tr("To try DAS Setup without a product pack, use the sample pack."));
+    auto *row = new WrappingRow(1.0 / 2);
+    row->addLayout(field, 1);
+    row->addLayout(buttons);
+    return row;
 }
 
-void ProductPage::addSampleRow()
+void PackChoice::chooseFile()
 {
-    QPushButton *sample = newButton(tr("Use the &sample pack"), u"samplePackButton"_s);
-    connect(sample, &QPushButton::clicked, this, &ProductPage::useSamplePack);
-    m_sampleRow = m_form->addRow();
-    m_sampleRow->addField({}, sample, {}, kUserWidth);
-    m_sampleRow->setExplanation(
-        tr("To try DAS Setup without a product pack, use the sample pack."));
+    m_page.dialogs().openFile(tr("Choose the product pack"), tr("Zip files (*.zip);;All files (*)"),
+                              u"packs"_s, [this](const QString &path) { choose(path); });
 }
 
-void ProductPage::chooseFile()
+void PackChoice::chooseFolder()
 {
-    dialogs().openFile(tr("Choose the product pack"), tr("Zip files (*.zip);;All files (*)"),
-                       u"packs"_s, [this](const QString &path) { choose(path); });
+    m_page.dialogs().chooseFolder(tr("Choose the folder of the product pack"), u"packs"_s,
+                                  [this](const QString &path) { choose(path); });
 }
 
-void ProductPage::chooseFolder()
+void PackChoice::useSamplePack()
 {
-    dialogs().chooseFolder(tr("Choose the folder of the product pack"), u"packs"_s,
-                           [this](const QString &path) { choose(path); });
-}
-
-void ProductPage::useSamplePack()
-{
-    const QString folder = session().filePath().isEmpty()
+    const QString folder = m_session.filePath().isEmpty()
                                ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
-                               : QFileInfo(session().filePath()).absolutePath();
+                               : QFileInfo(m_session.filePath()).absolutePath();
     const Result<QString> path = writeSamplePack(folder);
     if (path)
         choose(*path);
     else
-        dialogs().showError(tr("Cannot create the sample pack"), path.error());
+        m_page.dialogs().showError(tr("Cannot create the sample pack"), path.error());
 }
 
-void ProductPage::choose(const QString &path)
+void PackChoice::choose(const QString &path)
 {
-    session().endMerge();
+    m_session.endMerge();
     m_wanted.clear(); // read it again, even if it is the same path
-    choosePack(session(), QDir::cleanPath(path));
+    setSource(QDir::cleanPath(path));
     followSource();
     m_path->setFocus(Qt::OtherFocusReason);
 }
 
-void ProductPage::pathWasTyped(const QString &text)
+void PackChoice::pathWasTyped(const QString &text)
 {
     const QUrl url(text);
     m_typing.start();
-    choosePack(session(), url.isLocalFile() ? url.toLocalFile() : text);
+    setSource(url.isLocalFile() ? url.toLocalFile() : text);
 }
 
-void ProductPage::choosePack(PlanSession &session, const QString &path)
+void PackChoice::setSource(const QString &path)
 {
-    session.update(
+    m_session.update(
         tr("choice of the product pack"), [&](ClusterPlan &plan) { plan.source = path; },
         kMergeKey);
 }
 
-void ProductPage::followSource()
+void PackChoice::followSource()
 {
     m_typing.stop();
-    const QString path = session().resolved(plan().source);
+    const QString path = m_session.resolved(plan().source);
     if (path == m_wanted)
         return;
     m_wanted = path;
@@ -252,45 +214,42 @@ void ProductPage::followSource()
     inspect();
 }
 
-void ProductPage::inspect()
+void PackChoice::inspect()
 {
     m_inspection.reset();
-    session().setSourceSurvey(std::nullopt);
+    m_session.setSourceSurvey(std::nullopt);
     m_shown.clear();
     m_watcher.setFuture({}); // what is read of another path is dropped
     if (m_wanted.isEmpty()) {
         m_reading.stop();
         showState();
-        emit statusChanged();
+        emit m_page.statusChanged();
         return;
     }
     m_reading.start();
     m_watcher.setFuture(
         QtConcurrent::run(inspectPack, m_wanted, m_mayAdopt ? QString() : plan().product));
-    emit statusChanged();
+    emit m_page.statusChanged();
 }
 
-void ProductPage::inspected(const PackInspection &inspection)
+void PackChoice::inspected(const PackInspection &inspection)
 {
     m_reading.stop();
     m_inspection = inspection;
     if (m_mayAdopt && inspection.outcome == PackOutcome::Recognised) {
         adoptProduct(inspection.productId);
-        session().endMerge();
+        m_session.endMerge();
         m_mayAdopt = false;
     }
     const bool isThere = inspection.outcome != PackOutcome::Missing;
-    session().setSourceSurvey(isThere ? std::optional(inspection.survey) : std::nullopt);
-    // It was chosen on another page, and this one says why it is of no use.
-    if (m_mayAdopt && isThere && !isVisible())
-        emit stepRequested(u"product"_s);
+    m_session.setSourceSurvey(isThere ? std::optional(inspection.survey) : std::nullopt);
     showState();
-    emit statusChanged();
+    emit m_page.statusChanged();
 }
 
-void ProductPage::adoptProduct(const QString &id)
+void PackChoice::adoptProduct(const QString &id)
 {
-    session().update(
+    m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kMergeKey);
     if (m_inspection->outcome == PackOutcome::Unclear) {
@@ -299,7 +258,7 @@ void ProductPage::adoptProduct(const QString &id)
     }
 }
 
-void ProductPage::showState()
+void PackChoice::showState()
 {
     const bool isRecognised = m_inspection && m_inspection->outcome == PackOutcome::Recognised;
     m_sign->setVisible(m_inspection.has_value());
@@ -312,19 +271,18 @@ void ProductPage::showState()
     showPack();
     const bool isUsable =
         !m_inspection || isRecognised || m_inspection->outcome == PackOutcome::Missing;
-    m_sampleRow->setVisible(!isRecognised && isUsable && (m_wanted.isEmpty() || m_inspection));
+    m_sample->setVisible(!isRecognised && isUsable && (m_wanted.isEmpty() || m_inspection));
 }
 
-QList<Issue> ProductPage::notices() const
+QList<Issue> PackChoice::notices() const
 {
-    QList<Issue> notices = ownIssues();
+    QList<Issue> notices = m_session.issuesUnder({u"source"_s});
     // The panel for a pack of another version has the way out in it.
-    notices.removeIf(
-        [](const Issue &issue) { return !isPackRule(issue.id) || issue.id == "pack.product"_L1; });
+    notices.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
     return notices;
 }
 
-void ProductPage::showPack()
+void PackChoice::showPack()
 {
     const QString shown = m_inspection         ? m_wanted + u' ' + plan().product
                           : m_wanted.isEmpty() ? u"-"_s
@@ -335,7 +293,7 @@ void ProductPage::showPack()
     if (m_inspection)
         m_view->showInspection(*m_inspection, plan().product, notices());
     else if (m_wanted.isEmpty())
-        m_view->showNothing();
+        m_view->clear();
 }
 
 } // namespace das

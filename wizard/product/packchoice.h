@@ -9,44 +9,35 @@
 #include <optional>
 
 class QAction;
-class QLabel;
 class QLineEdit;
+class QPushButton;
 
 namespace das {
 
-class Form;
-class FormRow;
 class PackView;
 
-/// The stock pack. It is read on a worker thread; one that the user chose and that is recognised
+/// The product pack. It is read on a worker thread; one that the user chose and that is recognised
 /// sets the product of the plan.
-class ProductPage : public PlanPage {
+class PackChoice : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ProductPage(PlanSession &session);
-    static QString stepTitle() { return tr("Product"); }
-    /// Gives the plan that stock pack; once it is recognised its product too, in the same undo
-    /// step.
-    static void choosePack(PlanSession &session, const QString &path);
+    PackChoice(PlanPage &page, PlanSession &session);
 
-    StepStatus status() const override;
-    QString helpText() const override;
-    QString reasonNotReady() const override;
-
-protected:
-    void load(const ClusterPlan &plan) override;
-    void dragEnterEvent(QDragEnterEvent *event) override;
-    void dropEvent(QDropEvent *event) override;
+    void load(const ClusterPlan &plan);
+    /// A whole path at once: by button or drop.
+    void choose(const QString &path);
+    StepStatus status() const;
+    QString reasonNotReady() const;
 
 private:
-    void addPackRow();
-    void addSampleRow();
+    QLayout *newPathRow();
+    /// Once the pack is recognised its product follows, in the same undo step.
+    void setSource(const QString &path);
+    const ClusterPlan &plan() const { return m_session.plan(); }
     void chooseFile();
     void chooseFolder();
     void useSamplePack();
-    /// A whole path at once: by button or drop.
-    void choose(const QString &path);
     void pathWasTyped(const QString &text);
     /// Reads the pack of the plan, unless that is what is shown already.
     void followSource();
@@ -58,10 +49,11 @@ private:
     QList<Issue> notices() const;
     void showPack();
 
-    Form *m_form;
+    PlanPage &m_page;
+    PlanSession &m_session;
     QLineEdit *m_path = nullptr;
     QAction *m_sign = nullptr; ///< recognised or not, inside the field
-    FormRow *m_sampleRow = nullptr;
+    QPushButton *m_sample = nullptr;
     PackView *m_view = nullptr;
     QTimer m_typing;                            ///< the path is read when typing pauses
     QTimer m_reading;                           ///< a short read shows only its result
