@@ -479,18 +479,6 @@
         <translation>نطاق العنقود</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>مضيف MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>منفذ MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>مستخدم MySQL</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>خيارات عنوان URL</translation>
     </message>
@@ -521,10 +509,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>مجلد بيانات HDFS</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>Enabled في مزامن النشر</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -657,10 +641,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>تعمل، لكنها تضيع بضياع العقدة.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>استخدم قاعدة بيانات MySQL</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3820,10 +3800,6 @@
         <translation>احذف قاعدة البيانات، وأنشئها من جديد، وشغّل السكربت كما في دليل التشغيل، بلا -Dsetup</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>نفدت اتصالات MySQL</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>ارفع max_connections: تفتح كل عقدة نحو 50 اتصالًا بكل قاعدة بيانات</translation>
     </message>
@@ -3844,28 +3820,12 @@
         <translation>أنشئها: يعرض das-setup databases أوامر SQL</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>يرفض MySQL الحساب: كلمة مرور خاطئة، أو مضيف لا يُسمح له بالاتصال منه، أو اسم مستعار في Secure Vault بلا مدخل</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>جرّب الحساب بواسطة das-setup probe؛ وقارن مصدر البيانات مع cipher-text.properties</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>يتعذر الوصول إلى MySQL من العقدة</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>تحقق من عنوانه ومنفذه وجدار الحماية بتشغيل das-setup probe على هذه العقدة</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>برنامج تشغيل MySQL غير موجود</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>ضع ملف jar الخاص بـ Connector/J الملائم لصنف برنامج التشغيل في المجلد المذكور في README الرزمة، وأعد التشغيل</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6787,6 +6747,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>اضبط «%1» هناك</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. نزّله من %2 وأدخله في الخطة</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>ينزّل ملفات jar الناقصة عبر Maven ويضمّنها</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>يرسم تدفق الأحداث بنسبة 16:9 لعرض تقديمي</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>في كل عقدة ESB، استبدل هذا السطر في conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>استخدام مزامن النشر</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 خادم مستقل</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>لإنشاء عنقود، أضف عقدة ثانية</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 يُحتسب للنصاب فقط</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>لا يغيّر DAS Setup هذا الخادم ولا قوائم الأعضاء.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>مضيف قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>منفذ قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>مستخدم قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>المجموع الاختباري للتنزيل خاطئ</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>غير متاح عبر Maven</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>Maven غير مثبّت على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>فشل Maven. لمعرفة السبب نفّذ: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>الناشرون</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>المخازن</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>مستخدمو اللوحات</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>استخدم قواعد بيانات منفصلة للعنقود الجديد فقط</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>لا يدير DAS Setup قواعد بيانات %1</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>أنشئ جداولها وأضف برنامج تشغيلها يدويًا</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>سيُستخدم %1 فقط</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>أدخل مضيفًا واحدًا أو عنوان JDBC يتضمن %1</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 يرفض الشهادات الموقّعة ذاتيًا</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>أضف encrypt=true أو encrypt=false إلى عنوان JDBC</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1: إعدادات عضوية العنقود غير موجودة</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>تُبقي الخطة إعدادات كل عقدة. لن تنضم العقدة الجديدة.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>انسخ قسم clustering في axis2.xml من عقدة عاملة</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>اسم جدول أطول مما يقبله هذا الإصدار من Oracle</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>رفض خادم قاعدة البيانات الوصول: خطأ في المستخدم أو كلمة المرور أو المضيف، أو مدخل ناقص في Secure Vault</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>أضف ملف jar لبرنامج التشغيل كما في README الحزمة، ثم أعد تشغيل الخادم</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>قارن KeyAlias في carbon.xml بناتج keytool -list</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>غير ضار أثناء بدء العقدة الخاملة</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>استورد شهادة الخادم إلى client-truststore.jks لدى العميل</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>زد قيمة المعامل PROCESSES في Oracle</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>أحد طرفي الاتصال لا يثق بشهادة الآخر</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>توقف Spark، مثلًا بعد انقطاع قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>برنامج تشغيل JDBC غير موجود</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>يتعذر الوصول إلى خادم قاعدة البيانات من العقدة</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>اتصالات خادم قاعدة البيانات كثيرة جدًا</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>قد لا يوجد اسم المفتاح المذكور في carbon.xml في مخزن المفاتيح</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>اسم الخدمة أو SID غير موجود على خادم Oracle</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>استخدم Oracle 12.2 أو أحدث</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6884,6 +7020,100 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>اسم لكل عقدة جديدة، أو اسم ينتهي برقم متزايد.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;نطاق العنقود</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>تغيير نطاق العنقود</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>نطاق العنقود في axis2.xml على كل عقدة. العقدة ذات النطاق المختلف تبدأ، لكنها لا تنضم أبدًا.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>لا تنضم العقد إلا إلى أعضاء من النطاق نفسه.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;رؤساء Spark</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>تغيير رؤساء Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count في spark-defaults.conf على المحلِّلات. ينتظر Spark حتى يعمل هذا العدد من المحلِّلات: إذا كان العدد أكبر مما يجب فلن يبدأ أبدًا.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>يعمل واحد، ويتولى الآخر عنه. إذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>الرابط الر&amp;مزي</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>تغيير الرابط الرمزي</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link في spark-defaults.conf على المحلِّلات. إذا كان الرابط مفقودًا أو يؤدي إلى موضع آخر، فلن يجد Spark مكتبات الخادم. اتركه فارغًا إذا كان لكل مجلدات التثبيت المسار نفسه.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>المسار نفسه على كل عقدة، ويشير كل منها إلى مجلد تثبيتها.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>&amp;حفظ حالة معالجة الأحداث</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>اختيار حفظ الحالة</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>يضبط الحفظ في event-processor.xml للمستقبِلات. لا يحذف الخادم أبدًا ملفاته في cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>في وضع HA تستأنف المستقبِلات استعلاماتها بعد إعادة التشغيل.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>حفظ كلمات المرور في Secure &amp;Vault</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>اختيار Secure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>توضع في ملفات الإعداد أسماء مستعارة بدل كلمات المرور. لا يستطيع خادم العقدة قراءتها قبل تشغيل ciphertool.sh عليها.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>يشفّر كلمات المرور في ملفات الإعداد. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>من صفر محلِّلات</numerusform>
+            <numerusform>من محلِّل واحد</numerusform>
+            <numerusform>من محلِّلين</numerusform>
+            <numerusform>من %n محلِّلات</numerusform>
+            <numerusform>من %n محلِّلًا</numerusform>
+            <numerusform>من %n محلِّل</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7269,6 +7499,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>حزم كاملة: يلزم ملف zip للحزمة</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>تحتاج العقد أيضًا إلى %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7411,10 +7645,6 @@ before: %2</source>
         <translation>لا يمكن عرض التغييرات بعد</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>انتقال إلى المنتج</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>انتقال إلى قواعد البيانات</translation>
     </message>
@@ -7472,120 +7702,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>العنقود وSpark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>قيم تشترك فيها كل العقد.</translation>
+        <source>Open dashboard</source>
+        <translation>فتح لوحة المعلومات</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;نطاق العنقود</translation>
+        <source>Open console</source>
+        <translation>فتح وحدة التحكم</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>تغيير نطاق العنقود</translation>
+        <source>Copy settings for publishers</source>
+        <translation>نسخ إعدادات الناشرين</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>لا تنضم العقد إلا إلى أعضاء من النطاق نفسه.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;رؤساء Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>تغيير رؤساء Spark</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>يعمل واحد، ويتولى الآخر عنه. إذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>الرابط الر&amp;مزي</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>تغيير الرابط الرمزي</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>المسار نفسه على كل عقدة، ويشير كل منها إلى مجلد تثبيتها.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;حفظ حالة معالجة الأحداث</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>اختيار حفظ الحالة</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>في وضع HA تستأنف المستقبِلات استعلاماتها بعد إعادة التشغيل.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>حفظ كلمات المرور في Secure &amp;Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>اختيار Secure Vault</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>يشفّر كلمات المرور في ملفات الإعداد. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>لا رؤساء Spark</numerusform>
-            <numerusform>رئيس Spark واحد</numerusform>
-            <numerusform>رئيسا Spark</numerusform>
-            <numerusform>%n رؤساء Spark</numerusform>
-            <numerusform>%n رئيس Spark</numerusform>
-            <numerusform>%n رئيس Spark</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>يوضع النطاق في axis2.xml على كل عقدة. لا تنضم عقد نطاق آخر، لذا يحتاج عنقودان في شبكة واحدة إلى اسمين. رؤساء Spark من المحلِّلات: يعمل واحد وينتظر الباقون. وإذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark. الرابط الرمزي مسار واحد على كل عقدة، يؤدي إلى مجلد تثبيت تلك العقدة: تقرأ منفّذات Spark الإعداد تحته. تستطيع معالجة الأحداث في وضع HA حفظ حالة استعلاماتها على القرص، ابتداءً من DAS 3.1.0. مع Secure Vault تخرج كلمات المرور من ملفات الإعداد: قبل أول بدء تشغيل يشفّرها ciphertool.sh على كل عقدة بمخزن المفاتيح هناك، كما في دليل التشغيل.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>من صفر محلِّلات</numerusform>
-            <numerusform>من محلِّل واحد</numerusform>
-            <numerusform>من محلِّلين</numerusform>
-            <numerusform>من %n محلِّلات</numerusform>
-            <numerusform>من %n محلِّلًا</numerusform>
-            <numerusform>من %n محلِّل</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>نطاق العنقود في axis2.xml على كل عقدة. العقدة ذات النطاق المختلف تبدأ، لكنها لا تنضم أبدًا.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count في spark-defaults.conf على المحلِّلات. ينتظر Spark حتى يعمل هذا العدد من المحلِّلات: إذا كان العدد أكبر مما يجب فلن يبدأ أبدًا.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link في spark-defaults.conf على المحلِّلات. إذا كان الرابط مفقودًا أو يؤدي إلى موضع آخر، فلن يجد Spark مكتبات الخادم. اتركه فارغًا إذا كان لكل مجلدات التثبيت المسار نفسه.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>يضبط الحفظ في event-processor.xml للمستقبِلات. لا يحذف الخادم أبدًا ملفاته في cep_persistence.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>توضع في ملفات الإعداد أسماء مستعارة بدل كلمات المرور. لا يستطيع خادم العقدة قراءتها قبل تشغيل ciphertool.sh عليها.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>سجّل الدخول بالمستخدم AdminUser من user-mgt.xml: في الأصل admin وكلمة المرور admin.</translation>
     </message>
 </context>
 <context>
@@ -7757,6 +7889,17 @@ before: %2</source>
         <source>Tested at %1 in %2. %3</source>
         <translation>اختُبر في %1 خلال %2. %3</translation>
     </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>لم يفشل أي اتصال</numerusform>
+            <numerusform>فشل اتصال واحد</numerusform>
+            <numerusform>فشل اتصالان</numerusform>
+            <numerusform>فشلت %n اتصالات</numerusform>
+            <numerusform>فشل %n اتصالًا</numerusform>
+            <numerusform>فشل %n اتصال</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::DatabaseEdits</name>
@@ -7925,10 +8068,6 @@ before: %2</source>
         <translation>اختيار ملف jar لبرنامج التشغيل</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>لم يتغير شيء على الخادم.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>أرشيفات Java (*.jar)</translation>
     </message>
@@ -8075,6 +8214,195 @@ before: %2</source>
             <numerusform>&amp;إنشاء %n قاعدة بيانات...</numerusform>
             <numerusform>&amp;إنشاء %n قاعدة بيانات...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>لا يغيّر الاختبار شيئًا.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>في الانتظار</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>جارٍ</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>تم</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>جرى تخطيه</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>الحالة</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>الملفات</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>نشر</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>انشر على العقد، أو أنشئ ملفات لينشرها شخص آخر.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 من %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1، اليوم %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>فشل</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>لم يُنشر</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>النشر جارٍ</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>أدخل كلمة مرور %1</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>أدخل كلمات مرور %1</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>على هذا الحاسوب يغيّر DAS Setup مجلدات التثبيت مباشرة ويحفظ نسخة احتياطية. تتغير كل العقد أو لا تتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة ونص برمجي ينشرها وآخر يستعيد الملفات السابقة. يحتوي مجلد cluster على دليل التشغيل وSQL. تحتوي الرزم على كلمات مرور، لذلك لا يقرؤها سواك.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>كلمة مرور S&amp;ubversion</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>إ&amp;ظهار</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>ال&amp;تالي</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>إ&amp;غلاق</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>لا أخطاء في الخطة</numerusform>
+            <numerusform>صحّح خطأ واحدًا في الخطة</numerusform>
+            <numerusform>صحّح خطأين في الخطة</numerusform>
+            <numerusform>صحّح %n أخطاء في الخطة</numerusform>
+            <numerusform>صحّح %n خطأ في الخطة</numerusform>
+            <numerusform>صحّح %n خطأ في الخطة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>كلمة مرور &amp;%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>لا أخطاء في الخطة</numerusform>
+            <numerusform>صحّح خطأ واحدًا في الخطة لنشرها</numerusform>
+            <numerusform>صحّح خطأين في الخطة لنشرها</numerusform>
+            <numerusform>صحّح %n أخطاء في الخطة لنشرها</numerusform>
+            <numerusform>صحّح %n خطأ في الخطة لنشرها</numerusform>
+            <numerusform>صحّح %n خطأ في الخطة لنشرها</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>كأدلة (playbooks) لـ &amp;Ansible</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>عبر SSH يُعدّ Ansible على هذا الحاسوب كل العقد أو لا يُعدّ أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفاتيح SSH الخاصة بك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>ما تعرضه الصفحة</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>النسخ الاحتياطية</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>محدّثة</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>النسخ الاحتياطية (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>&amp;فتح المجلد</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>نسخ ال&amp;قائمة</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>إي&amp;قاف</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>التقدم</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>إذا أوقفت العملية فلن يبقى شيء مما بُدئ.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>أُغلق DAS Setup أثناء عملية نشر</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>تنتهي الخطوة الحالية وحدها، وقد يستغرق ذلك بضع دقائق. ثم انشر من جديد للاستئناف.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>&amp;فتح %1</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;لاحقًا</translation>
     </message>
 </context>
 <context>
@@ -8318,6 +8646,10 @@ before: %2</source>
         <source>R&amp;eport as PDF...</source>
         <translation>تقرير بصيغة PD&amp;F...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>PNG بنسبة &amp;16:9، لعرض تقديمي...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8499,47 +8831,6 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>حُلّ: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>لا أخرى</numerusform>
-            <numerusform>واحدة أخرى</numerusform>
-            <numerusform>اثنتان أخريان</numerusform>
-            <numerusform>%n أخرى</numerusform>
-            <numerusform>%n أخرى</numerusform>
-            <numerusform>%n أخرى</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>لا مشكلات</numerusform>
-            <numerusform>مشكلة واحدة</numerusform>
-            <numerusform>مشكلتان</numerusform>
-            <numerusform>%n مشكلات</numerusform>
-            <numerusform>%n مشكلة</numerusform>
-            <numerusform>%n مشكلة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>مشكلات هذه الصفحة</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1، الأول من %2</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>المشكلات</translation>
     </message>
 </context>
 <context>
@@ -9033,6 +9324,151 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>لا تلميحات</numerusform>
+            <numerusform>تلميح واحد</numerusform>
+            <numerusform>تلميحان</numerusform>
+            <numerusform>%n تلميحات</numerusform>
+            <numerusform>%n تلميحًا</numerusform>
+            <numerusform>%n تلميح</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>لا مشكلات</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>نتائج الاستيراد</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>نسخ ال&amp;كل</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>إغلاق</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>إظهار ال&amp;بنية</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>لم تُستورد أي عقدة</numerusform>
+            <numerusform>استوردت عقدة واحدة</numerusform>
+            <numerusform>استوردت عقدتان</numerusform>
+            <numerusform>استوردت %n عقد</numerusform>
+            <numerusform>استوردت %n عقدة</numerusform>
+            <numerusform>استوردت %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. راجع الخطة ثم احفظها.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>لا يدير DAS Setup هذه الإعدادات ولا يغيّرها أبدًا.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>الإعداد</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>القيمة</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>الموضع</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>الملف</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>غير مُدار (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>نُقل إلى الخطة (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>لا أخرى</numerusform>
+            <numerusform>واحدة أخرى</numerusform>
+            <numerusform>اثنتان أخريان</numerusform>
+            <numerusform>%n أخرى</numerusform>
+            <numerusform>%n أخرى</numerusform>
+            <numerusform>%n أخرى</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>لا مشكلات</numerusform>
+            <numerusform>مشكلة واحدة</numerusform>
+            <numerusform>مشكلتان</numerusform>
+            <numerusform>%n مشكلات</numerusform>
+            <numerusform>%n مشكلة</numerusform>
+            <numerusform>%n مشكلة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>مشكلات هذه الصفحة</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1، الأول من %2</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>المشكلات</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>احفظ ملفات jar هذه في مجلد التنزيلات</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>&amp;فتح في المتصفح</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>تنزيل ملفات jar</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>إلغاء (تم %1 من %2)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>تنزيل ملفات jar</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9314,73 +9750,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>نسخ دليل التشغيل كاملًا</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;طباعة...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;حفظ باسم...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>أضف عقدًا لرؤية أوامر تشغيلها.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>اختر منتجًا لرؤية أوامر التشغيل.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>إضافة &amp;عقد</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>اختيار ال&amp;منتج</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>حفظ دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>لم يُحفظ دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>خطوات تثبيت العنقود وتشغيله.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>نسخ &amp;دليل التشغيل</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>أُنجز %1 من %2</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>هذه أوامر دليل التشغيل بترتيبها، وبقيم هذه الخطة. لا ينفّذ DAS Setup أيًا منها. انسخ أمرًا، ونفّذه على العقدة المذكورة بجانبه، وتابع عند انتهائه. الترتيب مهم: تأتي الجداول وHadoop قبل العقدة الأولى، وتبدأ العقد ذات الدور الواحد معًا. تبقى العلامات التي تضعها محفوظة مع الخطة. النص الكامل موجود أيضًا في cluster/RUNBOOK.md ضمن الرزم.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>غير مطلوب</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9503,6 +9872,127 @@ before: %2</source>
             <numerusform>تغيير %n عقدة</numerusform>
             <numerusform>تغيير %n عقدة</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>فحص العقد</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>تعذر فحص العقد</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>قارن مفاتيح المضيفين وثق بها</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>لا توجد عقد يتعذر الوصول إليها</numerusform>
+            <numerusform>لا يمكن الوصول إلى عقدة واحدة</numerusform>
+            <numerusform>لا يمكن الوصول إلى عقدتين</numerusform>
+            <numerusform>لا يمكن الوصول إلى %n عقد</numerusform>
+            <numerusform>لا يمكن الوصول إلى %n عقدة</numerusform>
+            <numerusform>لا يمكن الوصول إلى %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>لا عقد لفحصها</numerusform>
+            <numerusform>فحص عقدة واحدة</numerusform>
+            <numerusform>فحص عقدتين</numerusform>
+            <numerusform>فحص %n عقد</numerusform>
+            <numerusform>فحص %n عقدة</numerusform>
+            <numerusform>فحص %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>يفحص متطلبات كل عقدة واتصالاتها. لا يتغير شيء.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>إ&amp;عادة الفحص</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>لا مفاتيح مضيف مجهولة</numerusform>
+            <numerusform>مفتاح مضيف مجهول واحد</numerusform>
+            <numerusform>مفتاحا مضيف مجهولان</numerusform>
+            <numerusform>%n مفاتيح مضيف مجهولة</numerusform>
+            <numerusform>%n مفتاح مضيف مجهولًا</numerusform>
+            <numerusform>%n مفتاح مضيف مجهول</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>قارن البصمات في الجدول ببصمات المضيفين.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>الو&amp;ثوق بهم</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>&amp;تخطي هذه العقد</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>لا مشكلات في العقد</numerusform>
+            <numerusform>في عقدة واحدة مشكلات</numerusform>
+            <numerusform>في عقدتين مشكلات</numerusform>
+            <numerusform>في %n عقد مشكلات</numerusform>
+            <numerusform>في %n عقدة مشكلات</numerusform>
+            <numerusform>في %n عقدة مشكلات</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>حدد عقدة واضغط Enter للتفاصيل.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>لا عقد جاهزة</numerusform>
+            <numerusform>عقدة واحدة جاهزة</numerusform>
+            <numerusform>عقدتان جاهزتان</numerusform>
+            <numerusform>%n عقد جاهزة</numerusform>
+            <numerusform>%n عقدة جاهزة</numerusform>
+            <numerusform>%n عقدة جاهزة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>تبدأ الخوادم مجموعة بعد مجموعة، كل منها بعد انضمام ما قبلها.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>يستغرق ذلك أقل من دقيقة.</numerusform>
+            <numerusform>يستغرق ذلك نحو دقيقة واحدة.</numerusform>
+            <numerusform>يستغرق ذلك نحو دقيقتين.</numerusform>
+            <numerusform>يستغرق ذلك نحو %n دقائق.</numerusform>
+            <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
+            <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>افحص العقد للمتابعة</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>لم تُفحص العقد</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>ف&amp;حص العقد</translation>
     </message>
 </context>
 <context>
@@ -9703,53 +10193,120 @@ before: %2</source>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>هل يعرف هذا الحاسوب الأسماء (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>ما تعرضه الصفحة</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>العقد</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>متقدم</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>اختر حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>حزمة من إصدار آخر</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>إصدار الحزمة غير معروف</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>حزمة غير مدعومة</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>حزمة غير مقروءة</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>الحزمة غير موجودة</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>قراءة حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>اختر حزمة بالإصدار المخطَّط</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>اختر إصدار الحزمة</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>اختر حزمة مدعومة</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>اختر حزمة أخرى</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>حزمة المنتج كما نُزّلت، بالإصدار الذي يعمل على العقد.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>ملف zip أو المجلد من WSO2</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>&amp;حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>اختيار &amp;zip...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>اختيار مجلد...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>استخدام العينة</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>لتجربة DAS Setup بلا حزمة منتج، استخدم الحزمة النموذجية.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>اختيار حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>ملفات zip (*.zip);;كل الملفات (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>اختيار مجلد حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>لم تُكتب الحزمة التجريبية</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>اختيار حزمة المنتج</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>تم التعرّف عليها</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>مجلد بعد فك الضغط</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>ملف zip حجمه %1</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>؛ kernel %1، analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>المحتويات</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>برنامج تشغيل MySQL</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>غير موجود في الحزمة، اختير في صفحة قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>مكتبات عميل SVN</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>غير موجود في الحزمة، اختير في صفحة مزامن النشر</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>عُرفت من</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>الملفات المتغيرة لكل عقدة</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>حتى %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>لا يمكن استخدام %1 حزمةً أصلية</translation>
@@ -9771,30 +10328,6 @@ before: %2</source>
         <translation>عُرفت من bin/version.txt. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>تُحفظ الأحداث في HBase أو MySQL، وملفات الفهرس في HDFS.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>تُخزَّن الأحداث في HBase أو MySQL. تبقى ملفات الفهرس على المفهرسات.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>تعمل معالجة الأحداث في وضع HA على المستقبِلات. ويتبع منفذاها 11224 و10005 إزاحة المنافذ.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>تعمل معالجة الأحداث في وضع HA على المستقبِلات. ولا تتبع منافذها الثلاثة إزاحة المنافذ في هذا الإصدار.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>تنتظر المهام المجدولة خوادم المهام الخاصة بها: تبدأ عقد الدور الواحد معًا.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>يحتاج MySQL 5.7 و8 إلى خطوة إضافية موصوفة في دليل التشغيل.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>ما إصدار هذه الحزمة؟</translation>
     </message>
@@ -9802,17 +10335,9 @@ before: %2</source>
         <source>Its files match several versions.</source>
         <translation>ملفاتها تطابق عدة إصدارات.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>ملفاتها الأخرى؛ لا يذكر bin/version.txt الإصدار</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1، ملف تعريف التحليلات</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>تجري قراءة %1</translation>
@@ -9832,14 +10357,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>ا&amp;ستخدام %1</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>ما يأتي به هذا الإصدار</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>الحزم المدعومة</translation>
     </message>
 </context>
 <context>
@@ -10174,123 +10691,8 @@ before: %2</source>
         <translation>الإصدار الموجود على العقد.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>أو</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>قراءته من الح&amp;زمة...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>اختيار المنتج</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>المنتج</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>ملف zip أو المجلد من WSO2.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>حزمة من إصدار آخر</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>حزمة غير مدعومة</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>حزمة غير مقروءة</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>الحزمة غير موجودة</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>قراءة حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>اختر حزمة بالإصدار المخطَّط</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>اختر حزمة مدعومة</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>اختر حزمة أخرى</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>أدخل ملف zip الخاص بالحزمة كما نُزّل، أو المجلد الذي فُك ضغطها فيه. تُقرأ فقط ولا تُغيَّر أبدًا. يبيّن bin/version.txt المنتج، وعلى أساسه تُحدَّد الملفات التي تغيّرها الرزم. الحزمة التي سبق تشغيلها تحتوي على بيانات ذلك التشغيل، مثل معرّف عقدة ستشترك فيه كل العقد. يمكنك التخطيط لإصدار بلا حزمة؛ أما الرزم فتحتاج إلى الحزمة.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>&amp;حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>اختر ملف zip أو مجلدًا مفكوكًا، أو أفلته في هذه الصفحة.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>اختيار &amp;zip...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>اختيار م&amp;جلد...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>استخدام الحزمة الت&amp;جريبية</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>اختيار حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>ملفات zip (*.zip);;كل الملفات (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>اختيار مجلد حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>لم تُكتب الحزمة التجريبية</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>اختيار حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>تم التعرّف عليها</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>حزمة المنتج كما نُزّلت، بالإصدار الذي يعمل على العقد.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>إصدار الحزمة غير معروف</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>اختر إصدار الحزمة</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>لتجربة DAS Setup بلا حزمة منتج، استخدم الحزمة النموذجية.</translation>
     </message>
 </context>
 <context>
@@ -10375,83 +10777,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>لا تلميحات</numerusform>
-            <numerusform>تلميح واحد</numerusform>
-            <numerusform>تلميحان</numerusform>
-            <numerusform>%n تلميحات</numerusform>
-            <numerusform>%n تلميحًا</numerusform>
-            <numerusform>%n تلميح</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>لا مشكلات</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>نتائج الاستيراد</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>نسخ ال&amp;كل</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>إغلاق</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>إظهار ال&amp;بنية</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>لم تُستورد أي عقدة</numerusform>
-            <numerusform>استوردت عقدة واحدة</numerusform>
-            <numerusform>استوردت عقدتان</numerusform>
-            <numerusform>استوردت %n عقد</numerusform>
-            <numerusform>استوردت %n عقدة</numerusform>
-            <numerusform>استوردت %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. راجع الخطة ثم احفظها.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>لا يدير DAS Setup هذه الإعدادات ولا يغيّرها أبدًا.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>الإعداد</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>القيمة</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>الموضع</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>الملف</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>غير مُدار (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>نُقل إلى الخطة (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10509,112 +10834,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>فحص العقد</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>تعذر فحص العقد</translation>
+        <source>Changes in the file</source>
+        <translation>فرق الملف</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>قارن مفاتيح المضيفين وثق بها</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>لا توجد عقد يتعذر الوصول إليها</numerusform>
-            <numerusform>لا يمكن الوصول إلى عقدة واحدة</numerusform>
-            <numerusform>لا يمكن الوصول إلى عقدتين</numerusform>
-            <numerusform>لا يمكن الوصول إلى %n عقد</numerusform>
-            <numerusform>لا يمكن الوصول إلى %n عقدة</numerusform>
-            <numerusform>لا يمكن الوصول إلى %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>لا عقد لفحصها</numerusform>
-            <numerusform>فحص عقدة واحدة</numerusform>
-            <numerusform>فحص عقدتين</numerusform>
-            <numerusform>فحص %n عقد</numerusform>
-            <numerusform>فحص %n عقدة</numerusform>
-            <numerusform>فحص %n عقدة</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>الملفات</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>يفحص متطلبات كل عقدة واتصالاتها. لا يتغير شيء.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>إ&amp;عادة الفحص</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>لا مفاتيح مضيف مجهولة</numerusform>
-            <numerusform>مفتاح مضيف مجهول واحد</numerusform>
-            <numerusform>مفتاحا مضيف مجهولان</numerusform>
-            <numerusform>%n مفاتيح مضيف مجهولة</numerusform>
-            <numerusform>%n مفتاح مضيف مجهولًا</numerusform>
-            <numerusform>%n مفتاح مضيف مجهول</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>قارن البصمات في الجدول ببصمات المضيفين.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>الو&amp;ثوق بهم</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>&amp;تخطي هذه العقد</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>لا مشكلات في العقد</numerusform>
-            <numerusform>في عقدة واحدة مشكلات</numerusform>
-            <numerusform>في عقدتين مشكلات</numerusform>
-            <numerusform>في %n عقد مشكلات</numerusform>
-            <numerusform>في %n عقدة مشكلات</numerusform>
-            <numerusform>في %n عقدة مشكلات</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>حدد عقدة واضغط Enter للتفاصيل.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>لا عقد جاهزة</numerusform>
-            <numerusform>عقدة واحدة جاهزة</numerusform>
-            <numerusform>عقدتان جاهزتان</numerusform>
-            <numerusform>%n عقد جاهزة</numerusform>
-            <numerusform>%n عقدة جاهزة</numerusform>
-            <numerusform>%n عقدة جاهزة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>تبدأ الخوادم مجموعة بعد مجموعة، كل منها بعد انضمام ما قبلها.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>يستغرق ذلك أقل من دقيقة.</numerusform>
-            <numerusform>يستغرق ذلك نحو دقيقة واحدة.</numerusform>
-            <numerusform>يستغرق ذلك نحو دقيقتين.</numerusform>
-            <numerusform>يستغرق ذلك نحو %n دقائق.</numerusform>
-            <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
-            <numerusform>يستغرق ذلك نحو %n دقيقة.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>هذا الملف ليس نصًا: يُستبدل كاملًا.</translation>
     </message>
 </context>
 <context>
@@ -10989,22 +11224,70 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>أُغلق DAS Setup أثناء عملية نشر</translation>
+        <source>Runbook</source>
+        <translation>دليل التشغيل</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>تنتهي الخطوة الحالية وحدها، وقد يستغرق ذلك بضع دقائق. ثم انشر من جديد للاستئناف.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>نسخ دليل التشغيل كاملًا</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>&amp;فتح %1</translation>
+        <source>&amp;Print...</source>
+        <translation>&amp;طباعة...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>&amp;لاحقًا</translation>
+        <source>&amp;Save as...</source>
+        <translation>&amp;حفظ باسم...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>أضف عقدًا لرؤية أوامر تشغيلها.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>اختر منتجًا لرؤية أوامر التشغيل.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>إضافة &amp;عقد</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>اختيار ال&amp;منتج</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>حفظ دليل التشغيل</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>لم يُحفظ دليل التشغيل</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>خطوات تثبيت العنقود وتشغيله.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>نسخ &amp;دليل التشغيل</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>أُنجز %1 من %2</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>هذه أوامر دليل التشغيل بترتيبها، وبقيم هذه الخطة. لا ينفّذ DAS Setup أيًا منها. انسخ أمرًا، ونفّذه على العقدة المذكورة بجانبه، وتابع عند انتهائه. الترتيب مهم: تأتي الجداول وHadoop قبل العقدة الأولى، وتبدأ العقد ذات الدور الواحد معًا. تبقى العلامات التي تضعها محفوظة مع الخطة. النص الكامل موجود أيضًا في cluster/RUNBOOK.md ضمن الرزم.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>غير مطلوب</translation>
     </message>
 </context>
 <context>
@@ -11368,16 +11651,12 @@ before: %2</source>
         <translation>أو ابدأ من خطة أو عنقود موجود</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>اختيار حزمة المنتج</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>ملفات zip (*.zip);;كل الملفات (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>لا يدعم %1 نمط النشر هذا.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>أدخل ملف zip الخاص بالحزمة كما نُزّل، أو المجلد الذي فُك ضغطها فيه. تُقرأ فقط ولا تُغيَّر أبدًا. يبيّن bin/version.txt المنتج، وعلى أساسه تُحدَّد الملفات التي تغيّرها الرزم. الحزمة التي سبق تشغيلها تحتوي على بيانات ذلك التشغيل، مثل معرّف عقدة ستشترك فيه كل العقد. يمكنك التخطيط لإصدار بلا حزمة؛ أما الرزم فتحتاج إلى الحزمة.</translation>
     </message>
 </context>
 <context>
@@ -11700,25 +11979,6 @@ Drop the log on the row of its node.</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>فرق الملف</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>هذا الملف ليس نصًا: يُستبدل كاملًا.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11754,171 +12014,9 @@ Drop the log on the row of its node.</source>
             <numerusform>صحّح %n خطأ للمتابعة</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>في الانتظار</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>جارٍ</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>تم</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>جرى تخطيه</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>الحالة</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>نشر</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>انشر على العقد، أو أنشئ ملفات لينشرها شخص آخر.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 من %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1، اليوم %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>فشل</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>لم يُنشر</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>النشر جارٍ</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>أدخل كلمة مرور %1</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>أدخل كلمات مرور %1</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>على هذا الحاسوب يغيّر DAS Setup مجلدات التثبيت مباشرة ويحفظ نسخة احتياطية. تتغير كل العقد أو لا تتغير أي منها. رزمة العقدة ملف zip فيه الملفات المتغيرة ونص برمجي ينشرها وآخر يستعيد الملفات السابقة. يحتوي مجلد cluster على دليل التشغيل وSQL. تحتوي الرزم على كلمات مرور، لذلك لا يقرؤها سواك.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>كلمة مرور S&amp;ubversion</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>إ&amp;ظهار</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>ال&amp;تالي</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>إ&amp;غلاق</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>لا أخطاء في الخطة</numerusform>
-            <numerusform>صحّح خطأ واحدًا في الخطة</numerusform>
-            <numerusform>صحّح خطأين في الخطة</numerusform>
-            <numerusform>صحّح %n أخطاء في الخطة</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>كلمة مرور &amp;%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>لا أخطاء في الخطة</numerusform>
-            <numerusform>صحّح خطأ واحدًا في الخطة لنشرها</numerusform>
-            <numerusform>صحّح خطأين في الخطة لنشرها</numerusform>
-            <numerusform>صحّح %n أخطاء في الخطة لنشرها</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة لنشرها</numerusform>
-            <numerusform>صحّح %n خطأ في الخطة لنشرها</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>كأدلة (playbooks) لـ &amp;Ansible</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>عبر SSH يُعدّ Ansible على هذا الحاسوب كل العقد أو لا يُعدّ أيًا منها، ثم يشغّلها بالترتيب. يسجّل الدخول بمفاتيح SSH الخاصة بك. يمكنك الإيقاف والاستئناف في أي وقت.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>ما تعرضه الصفحة</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>النسخ الاحتياطية</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>محدّثة</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>النسخ الاحتياطية (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>&amp;فتح المجلد</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>نسخ ال&amp;قائمة</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>إي&amp;قاف</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>التقدم</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>إذا أوقفت العملية فلن يبقى شيء مما بُدئ.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>إلغاء</translation>
+        <source>Review pla&amp;n</source>
+        <translation>اس&amp;تعراض الخطة</translation>
     </message>
 </context>
 <context>

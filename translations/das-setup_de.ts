@@ -475,18 +475,6 @@
         <translation>die Cluster-Domain</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>der MySQL-Host</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>der MySQL-Port</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>der MySQL-Benutzer</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>der Wert der URL-Optionen</translation>
     </message>
@@ -517,10 +505,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>der HDFS-Datenordner</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>Enabled des Deployment Synchronizers</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -653,10 +637,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>Das funktioniert, geht aber mit dem Knoten verloren.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>Verwenden Sie eine MySQL-Datenbank</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3816,10 +3796,6 @@
         <translation>Löschen Sie die Datenbank, legen Sie sie neu an, und führen Sie das Skript aus, wie im Runbook beschrieben, ohne -Dsetup</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL hat keine freien Verbindungen mehr</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>Erhöhen Sie max_connections: Jeder Knoten öffnet etwa 50 Verbindungen zu jeder Datenbank</translation>
     </message>
@@ -3840,28 +3816,12 @@
         <translation>Legen Sie sie an: das-setup databases gibt das SQL aus</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL weist das Konto ab: falsches Passwort, nicht zugelassener Host oder ein Secure-Vault-Alias ohne Eintrag</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>Testen Sie das Konto mit das-setup probe; vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>MySQL ist vom Knoten aus nicht erreichbar</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>Prüfen Sie Adresse, Port und Firewall mit das-setup probe, auf diesem Knoten ausgeführt</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>Der MySQL-Treiber fehlt</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Legen Sie die JAR-Datei von Connector/J, die zur Treiberklasse passt, in den Ordner, den die README des Bundles nennt, und starten Sie neu</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6767,6 +6727,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>Setzen Sie dort „%1“</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. Laden Sie die Datei von %2 herunter und tragen Sie sie in den Plan ein</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>Lädt fehlende JARs mit Maven herunter und fügt sie hinzu</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>Zeichnet den Ereignisfluss in 16:9, für eine Präsentation</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeile in conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>die Verwendung des Deployment Synchronizers</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 ist ein Einzelserver</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>Fügen Sie für einen Cluster einen zweiten Knoten hinzu</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 zählt nur für das Quorum</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup ändert weder diesen Server noch die Mitgliederlisten.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>der Datenbank-Host</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>der Datenbank-Port</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>der Datenbankbenutzer</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>Der Download hat eine falsche Prüfsumme</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>Nicht über Maven erhältlich</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>Maven ist auf diesem Computer nicht installiert</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven ist fehlgeschlagen. Den Grund zeigt: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>Publisher</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>Speicher</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>Dashboard-Benutzer</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>Verwenden Sie getrennte Datenbanken nur für einen neuen Cluster</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup verwaltet keine %1-Datenbanken</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>Legen Sie Tabellen und Treiber von Hand an</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>Nur %1 würde verwendet</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>Geben Sie einen Host ein oder eine JDBC-URL mit %1</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 lehnt selbstsignierte Zertifikate ab</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>Ergänzen Sie die JDBC-URL um encrypt=true oder encrypt=false</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 enthält die Mitgliedschaftseinstellungen des Clusters nicht</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>Der Plan behält die jedes Knotens bei. Ein neuer Knoten würde nicht beitreten.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>Kopieren Sie den Abschnitt clustering der axis2.xml von einem laufenden Knoten</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>Ein Tabellenname ist für diese Oracle-Version zu lang</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>Zugriff vom Datenbankserver verweigert: Benutzer, Passwort oder Host falsch, oder ein Secure-Vault-Eintrag fehlt</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>Fügen Sie das Treiber-JAR laut README des Bundles hinzu und starten Sie den Server neu</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>Vergleichen Sie KeyAlias in carbon.xml mit keytool -list</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>Harmlos, während der passive Knoten startet</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>Importieren Sie das Serverzertifikat in die client-truststore.jks des Clients</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Erhöhen Sie den Oracle-Parameter PROCESSES</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>Eine Seite einer Verbindung vertraut dem Zertifikat der anderen nicht</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>Spark wurde beendet, etwa nach einem Datenbankausfall</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>Der JDBC-Treiber fehlt</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>Der Datenbankserver ist vom Knoten aus nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>Der Datenbankserver hat zu viele Verbindungen</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>Der Schlüsselalias aus carbon.xml fehlt möglicherweise im Keystore</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>Servicename oder SID existiert auf dem Oracle-Server nicht</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Verwenden Sie Oracle 12.2 oder neuer</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6860,6 +6996,96 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Ein Name für jeden neuen Knoten, oder einer, der hochzählt.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>Cluster-&amp;Domain</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>Änderung der Cluster-Domain</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>Die Domain des Clusters in der axis2.xml jedes Knotens. Ein Knoten mit einer anderen startet, tritt aber nie bei.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Knoten schließen sich nur mit Membern derselben Domain zusammen.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark-&amp;Master</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>Änderung der Spark-Master</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count in der spark-defaults.conf der Analyzer. Spark wartet, bis so viele Analyzer laufen: Mit einer zu hohen Zahl startet es nie.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>Einer arbeitet, der andere übernimmt. Mit mehr Mastern als Analyzern würde Spark nicht starten.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>Symbolischer &amp;Link</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>Änderung des symbolischen Links</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link in der spark-defaults.conf der Analyzer. Wo der Link fehlt oder woandershin führt, findet Spark die Bibliotheken des Servers nicht. Lassen Sie das Feld leer, wenn alle Installationsverzeichnisse denselben Pfad haben.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>Derselbe Pfad auf jedem Knoten, jeweils auf das eigene Installationsverzeichnis.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>&amp;Zustand der Event-Verarbeitung speichern</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>Wahl der Persistenz</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Setzt die Persistenz in event-processor.xml der Receiver. Ihre Dateien in cep_persistence löscht der Server nie.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>Receiver im HA-Modus setzen ihre Abfragen nach einem Neustart fort.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Passwörter in Secure &amp;Vault aufbewahren</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>Wahl von Secure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Bis ciphertool.sh auf einem Knoten gelaufen ist, kann dessen Server sie nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Verschlüsselt die Passwörter in den Konfigurationsdateien. Jeder Start braucht das Keystore-Passwort.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>von %n Analyzer</numerusform>
+            <numerusform>von %n Analyzern</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7201,6 +7427,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Vollständige Packs: braucht das ZIP des Packs</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>Die Knoten benötigen außerdem %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7335,10 +7565,6 @@ vorher: %2</translation>
         <translation>Die Änderungen lassen sich noch nicht anzeigen</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>Zu „Produkt“</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>Zu „Datenbanken“</translation>
     </message>
@@ -7396,112 +7622,22 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>Cluster und Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>Werte, die für alle Knoten gelten.</translation>
+        <source>Open dashboard</source>
+        <translation>Dashboard öffnen</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>Cluster-&amp;Domain</translation>
+        <source>Open console</source>
+        <translation>Konsole öffnen</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>Änderung der Cluster-Domain</translation>
+        <source>Copy settings for publishers</source>
+        <translation>Einstellungen für Publisher kopieren</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Knoten schließen sich nur mit Membern derselben Domain zusammen.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark-&amp;Master</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Änderung der Spark-Master</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Einer arbeitet, der andere übernimmt. Mit mehr Mastern als Analyzern würde Spark nicht starten.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>Symbolischer &amp;Link</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>Änderung des symbolischen Links</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>Derselbe Pfad auf jedem Knoten, jeweils auf das eigene Installationsverzeichnis.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;Zustand der Event-Verarbeitung speichern</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>Wahl der Persistenz</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>Receiver im HA-Modus setzen ihre Abfragen nach einem Neustart fort.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Passwörter in Secure &amp;Vault aufbewahren</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Wahl von Secure Vault</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Verschlüsselt die Passwörter in den Konfigurationsdateien. Jeder Start braucht das Keystore-Passwort.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n Spark-Master</numerusform>
-            <numerusform>%n Spark-Master</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>Die Domain kommt in die axis2.xml jedes Knotens. Knoten einer anderen Domain treten nicht bei; zwei Cluster in einem Netz brauchen also zwei Namen. Spark-Master sind Analyzer: Einer arbeitet, die anderen warten. Mit mehr Mastern als Analyzern startet Spark nicht. Der symbolische Link ist ein Pfad, der auf jedem Knoten gleich ist und zum Installationsverzeichnis dieses Knotens führt: Die Executors von Spark lesen die Konfiguration darunter. Die Event-Verarbeitung im HA-Modus kann ab DAS 3.1.0 den Zustand ihrer Abfragen auf der Festplatte sichern. Mit Secure Vault verschwinden die Passwörter aus den Konfigurationsdateien: Vor dem ersten Start verschlüsselt ciphertool.sh sie auf jedem Knoten mit dem dortigen Keystore, wie im Runbook beschrieben.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>von %n Analyzer</numerusform>
-            <numerusform>von %n Analyzern</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>Die Domain des Clusters in der axis2.xml jedes Knotens. Ein Knoten mit einer anderen startet, tritt aber nie bei.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count in der spark-defaults.conf der Analyzer. Spark wartet, bis so viele Analyzer laufen: Mit einer zu hohen Zahl startet es nie.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link in der spark-defaults.conf der Analyzer. Wo der Link fehlt oder woandershin führt, findet Spark die Bibliotheken des Servers nicht. Lassen Sie das Feld leer, wenn alle Installationsverzeichnisse denselben Pfad haben.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Setzt die Persistenz in event-processor.xml der Receiver. Ihre Dateien in cep_persistence löscht der Server nie.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Bis ciphertool.sh auf einem Knoten gelaufen ist, kann dessen Server sie nicht lesen.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Melden Sie sich als AdminUser aus user-mgt.xml an: ursprünglich admin mit dem Passwort admin.</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7800,13 @@ vorher: %2</translation>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>Um %1 in %2 getestet. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n Verbindung fehlgeschlagen</numerusform>
+            <numerusform>%n Verbindungen fehlgeschlagen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7829,10 +7972,6 @@ vorher: %2</translation>
         <translation>JAR-Datei des Treibers wählen</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>Auf dem Server wurde nichts geändert.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Java-Archive (*.jar)</translation>
     </message>
@@ -7963,6 +8102,187 @@ vorher: %2</translation>
             <numerusform>%n &amp;Datenbank erstellen...</numerusform>
             <numerusform>%n &amp;Datenbanken erstellen...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>Der Test ändert nichts.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>fertig</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>übersprungen</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>Bereitstellen</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>Auf den Knoten bereitstellen oder Dateien erstellen, die jemand anderes bereitstellt.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1, heute %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>Nicht bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>Bereitstellung läuft</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Geben Sie das Passwort für %1 ein</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>Geben Sie die Passwörter für %1 ein</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>Auf diesem Rechner ändert DAS Setup die Installationsverzeichnisse direkt und behält eine Sicherung. Es ändern sich alle Knoten oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien, einem Skript, das sie bereitstellt, und einem, das die vorherigen wiederherstellt. Der Ordner cluster enthält das Runbook und das SQL. Bundles enthalten Passwörter; deshalb können nur Sie sie lesen.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>S&amp;ubversion-Passwort</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>&amp;Anzeigen</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>W&amp;eiter</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>Sch&amp;ließen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
+            <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>&amp;%1-Passwort</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
+            <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>Als Playbooks für Ans&amp;ible</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>Über SSH konfiguriert Ansible auf diesem Rechner alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihren SSH-Schlüsseln an. Sie können jederzeit stoppen und fortsetzen.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>Was die Seite zeigt</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Sicherungen</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>Sicherungen (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>&amp;Ordner öffnen</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>&amp;Liste kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>Ab&amp;brechen</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>Wenn Sie abbrechen, bleibt nichts Angefangenes zurück.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>DAS Setup wurde während einer Bereitstellung beendet</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>Der laufende Schritt endet von selbst; das kann einige Minuten dauern. Stellen Sie dann erneut bereit, um fortzusetzen.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>%1 ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;Später</translation>
     </message>
 </context>
 <context>
@@ -8206,6 +8526,10 @@ vorher: %2</translation>
         <source>R&amp;eport as PDF...</source>
         <translation>&amp;Bericht als PDF...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>PNG in &amp;16:9, für eine Präsentation...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8383,39 +8707,6 @@ vorher: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Behoben: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n weiterer</numerusform>
-            <numerusform>%n weitere</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n Problem</numerusform>
-            <numerusform>%n Probleme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Probleme auf dieser Seite</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, die erste von %2 Stellen</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Probleme</translation>
     </message>
 </context>
 <context>
@@ -8861,6 +9152,135 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n Hinweis</numerusform>
+            <numerusform>%n Hinweise</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>keine Probleme</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>Ergebnis des Imports</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>Alles &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>&amp;Topologie anzeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n Knoten importiert</numerusform>
+            <numerusform>%n Knoten importiert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. Prüfen Sie den Plan und speichern Sie ihn.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup verwaltet diese Einstellungen nicht und ändert sie nie.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Einstellung</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Wo</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>Nicht verwaltet (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>Übernommen (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n weiterer</numerusform>
+            <numerusform>%n weitere</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n Problem</numerusform>
+            <numerusform>%n Probleme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>Probleme auf dieser Seite</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, die erste von %2 Stellen</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Probleme</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>Speichern Sie diese JARs in Ihrem Ordner Downloads</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>Im &amp;Browser öffnen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>Download der JARs</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>Abbrechen (%1 von %2 fertig)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>JARs herunterladen</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9122,73 +9542,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>Das ganze Runbook kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Drucken...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;Speichern unter...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>Fügen Sie Knoten hinzu, um ihre Startbefehle zu sehen.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>Wählen Sie ein Produkt, um die Startbefehle zu sehen.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>&amp;Knoten hinzufügen</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>&amp;Produkt wählen</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>Runbook speichern</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>Das Runbook wurde nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>Schritte, um den Cluster zu installieren und zu starten.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>&amp;Runbook kopieren</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 von %2 erledigt</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>Dies sind die Befehle des Runbooks in ihrer Reihenfolge, mit den Werten dieses Plans. DAS Setup führt keinen davon aus. Kopieren Sie einen, führen Sie ihn auf dem daneben genannten Knoten aus, und machen Sie weiter, wenn er fertig ist. Die Reihenfolge ist wichtig: Tabellen und Hadoop kommen vor dem ersten Knoten, und die Knoten einer Rolle starten gemeinsam. Was abgehakt ist, bleibt es mit dem Plan. Der ganze Text steht auch in cluster/RUNBOOK.md der Bundles.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>Nicht nötig</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9287,6 +9640,103 @@ vorher: %2</translation>
             <numerusform>Änderung von %n Knoten</numerusform>
             <numerusform>Änderung von %n Knoten</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Die Knoten werden geprüft</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>Die Knoten konnten nicht geprüft werden</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>Vergleichen Sie die Hostschlüssel und vertrauen Sie ihnen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>%n Knoten ist nicht erreichbar</numerusform>
+            <numerusform>%n Knoten sind nicht erreichbar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>%n Knoten wird geprüft</numerusform>
+            <numerusform>%n Knoten werden geprüft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>Prüft Voraussetzungen und Verbindungen jedes Knotens. Nichts wird geändert.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>Erneu&amp;t prüfen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>%n unbekannter Hostschlüssel</numerusform>
+            <numerusform>%n unbekannte Hostschlüssel</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>Vergleichen Sie die Fingerabdrücke in der Tabelle mit denen der Hosts.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>Ver&amp;trauen</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>Diese Kn&amp;oten überspringen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n Knoten hat Probleme</numerusform>
+            <numerusform>%n Knoten haben Probleme</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>Wählen Sie einen Knoten aus und drücken Sie Enter für Einzelheiten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n Knoten ist bereit</numerusform>
+            <numerusform>%n Knoten sind bereit</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>Die Server starten Gruppe für Gruppe, jede, sobald die vorherige beigetreten ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>Das dauert etwa %n Minute.</numerusform>
+            <numerusform>Das dauert etwa %n Minuten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>Prüfen Sie die Knoten, um fortzufahren</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>Die Knoten sind nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>&amp;Knoten prüfen</translation>
     </message>
 </context>
 <context>
@@ -9483,53 +9933,120 @@ vorher: %2</translation>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>Ob dieser Rechner die Namen kennt (Strg+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>Was die Seite zeigt</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Erweitert</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>Wählen Sie ein Produkt-Pack</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>Pack einer anderen Version</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Version des Packs nicht bekannt</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Pack nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Pack nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Pack nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>Das Produkt-Pack wird gelesen</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>Wählen Sie ein Pack der geplanten Version</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Wählen Sie die Version des Packs</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Wählen Sie ein unterstütztes Pack</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Wählen Sie ein anderes Pack</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>Das Produkt-Pack, wie heruntergeladen, in der Version der Knoten.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>ZIP oder Ordner von WSO2</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>&amp;Produkt-Pack</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>&amp;ZIP wählen...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>Ordner wählen...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>Beispiel nutzen</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>Um DAS Setup ohne Produkt-Pack auszuprobieren, verwenden Sie das Beispiel-Pack.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>Produkt-Pack wählen</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>ZIP-Dateien (*.zip);;Alle Dateien (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>Ordner des Produkt-Packs wählen</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>Das Beispiel-Pack wurde nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>Wahl des Produkt-Packs</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>Erkannt</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>ein entpackter Ordner</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>ein ZIP mit %1</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>; Kernel %1, Analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>Inhalt</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>MySQL-Treiber</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>nicht im Pack, wird unter „Datenbanken“ gewählt</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>SVN-Client-Bibliotheken</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>nicht im Pack, wird unter „Deployment Synchronizer“ gewählt</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>Erkannt an</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>Geänderte Dateien pro Knoten</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>bis zu %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 ist nicht als Produkt-Pack verwendbar</translation>
@@ -9551,30 +10068,6 @@ vorher: %2</translation>
         <translation>Erkannt an bin/version.txt. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>Events kommen in HBase oder MySQL, Indexdateien in HDFS.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>Events werden in HBase oder MySQL gespeichert. Indexdateien bleiben auf den Indexern.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>Die Event-Verarbeitung läuft auf den Receivern im HA-Modus. Ihre Ports 11224 und 10005 folgen dem Port-Offset.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>Die Event-Verarbeitung läuft auf den Receivern im HA-Modus. Ihre drei Ports folgen in dieser Version nicht dem Port-Offset.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>Geplante Tasks warten auf ihre Task-Server: Knoten einer Rolle starten zusammen.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 und 8 brauchen einen weiteren Schritt; er steht im Runbook.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>Welche Version hat dieses Pack?</translation>
     </message>
@@ -9582,17 +10075,9 @@ vorher: %2</translation>
         <source>Its files match several versions.</source>
         <translation>Seine Dateien passen zu mehreren Versionen.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>seinen übrigen Dateien; bin/version.txt nennt die Version nicht</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1, Analytics-Profil</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>%1 wird gelesen</translation>
@@ -9612,14 +10097,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 &amp;verwenden</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>Was diese Version mit sich bringt</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>Unterstützte Packs</translation>
     </message>
 </context>
 <context>
@@ -9942,123 +10419,8 @@ vorher: %2</translation>
         <translation>Die Version auf den Knoten.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>oder</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>Aus dem P&amp;ack lesen...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>Wahl des Produkts</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>Produkt</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>ZIP-Datei oder Ordner von WSO2.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>Pack einer anderen Version</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Pack nicht unterstützt</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Pack nicht lesbar</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Pack nicht gefunden</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>Das Produkt-Pack wird gelesen</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>Wählen Sie ein Pack der geplanten Version</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Wählen Sie ein unterstütztes Pack</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Wählen Sie ein anderes Pack</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Geben Sie das ZIP des Packs an, wie es heruntergeladen wurde, oder den Ordner, in den es entpackt wurde. Es wird nur gelesen, nie geändert. bin/version.txt nennt das Produkt, und davon hängt ab, welche Dateien die Bundles ändern. Ein Pack, das schon gestartet wurde, enthält Daten dieses Laufs, etwa eine Knoten-ID, die dann alle Knoten gemeinsam hätten. Ohne Pack können Sie für eine Version planen; Bundles brauchen das Pack.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>&amp;Produkt-Pack</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>Wählen Sie ein ZIP oder einen entpackten Ordner, oder ziehen Sie es auf diese Seite.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>&amp;ZIP wählen...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>&amp;Ordner wählen...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>&amp;Beispiel-Pack verwenden</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>Produkt-Pack wählen</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>ZIP-Dateien (*.zip);;Alle Dateien (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>Ordner des Produkt-Packs wählen</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>Das Beispiel-Pack wurde nicht geschrieben</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>Wahl des Produkt-Packs</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>Erkannt</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>Das Produkt-Pack, wie heruntergeladen, in der Version der Knoten.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>Version des Packs nicht bekannt</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Wählen Sie die Version des Packs</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>Um DAS Setup ohne Produkt-Pack auszuprobieren, verwenden Sie das Beispiel-Pack.</translation>
     </message>
 </context>
 <context>
@@ -10139,75 +10501,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n Hinweis</numerusform>
-            <numerusform>%n Hinweise</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>keine Probleme</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>Ergebnis des Imports</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>Alles &amp;kopieren</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>&amp;Topologie anzeigen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n Knoten importiert</numerusform>
-            <numerusform>%n Knoten importiert</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Prüfen Sie den Plan und speichern Sie ihn.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup verwaltet diese Einstellungen nicht und ändert sie nie.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>Einstellung</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Wert</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>Wo</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Datei</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>Nicht verwaltet (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>Übernommen (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10265,88 +10558,22 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>Die Knoten werden geprüft</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>Die Knoten konnten nicht geprüft werden</translation>
+        <source>Changes in the file</source>
+        <translation>Diff der Datei</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Vergleichen Sie die Hostschlüssel und vertrauen Sie ihnen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n Knoten ist nicht erreichbar</numerusform>
-            <numerusform>%n Knoten sind nicht erreichbar</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>%n Knoten wird geprüft</numerusform>
-            <numerusform>%n Knoten werden geprüft</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>Dateien</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Prüft Voraussetzungen und Verbindungen jedes Knotens. Nichts wird geändert.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>Erneu&amp;t prüfen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n unbekannter Hostschlüssel</numerusform>
-            <numerusform>%n unbekannte Hostschlüssel</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Vergleichen Sie die Fingerabdrücke in der Tabelle mit denen der Hosts.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>Ver&amp;trauen</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>Diese Kn&amp;oten überspringen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n Knoten hat Probleme</numerusform>
-            <numerusform>%n Knoten haben Probleme</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Wählen Sie einen Knoten aus und drücken Sie Enter für Einzelheiten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n Knoten ist bereit</numerusform>
-            <numerusform>%n Knoten sind bereit</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Die Server starten Gruppe für Gruppe, jede, sobald die vorherige beigetreten ist.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Das dauert etwa %n Minute.</numerusform>
-            <numerusform>Das dauert etwa %n Minuten.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Diese Datei ist kein Text: Sie wird als Ganzes ersetzt.</translation>
     </message>
 </context>
 <context>
@@ -10677,22 +10904,70 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>DAS Setup wurde während einer Bereitstellung beendet</translation>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>Der laufende Schritt endet von selbst; das kann einige Minuten dauern. Stellen Sie dann erneut bereit, um fortzusetzen.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>Das ganze Runbook kopieren</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>%1 ö&amp;ffnen</translation>
+        <source>&amp;Print...</source>
+        <translation>&amp;Drucken...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>&amp;Später</translation>
+        <source>&amp;Save as...</source>
+        <translation>&amp;Speichern unter...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>Fügen Sie Knoten hinzu, um ihre Startbefehle zu sehen.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>Wählen Sie ein Produkt, um die Startbefehle zu sehen.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>&amp;Knoten hinzufügen</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>&amp;Produkt wählen</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>Runbook speichern</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>Das Runbook wurde nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>Schritte, um den Cluster zu installieren und zu starten.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>&amp;Runbook kopieren</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%1 von %2 erledigt</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>Dies sind die Befehle des Runbooks in ihrer Reihenfolge, mit den Werten dieses Plans. DAS Setup führt keinen davon aus. Kopieren Sie einen, führen Sie ihn auf dem daneben genannten Knoten aus, und machen Sie weiter, wenn er fertig ist. Die Reihenfolge ist wichtig: Tabellen und Hadoop kommen vor dem ersten Knoten, und die Knoten einer Rolle starten gemeinsam. Was abgehakt ist, bleibt es mit dem Plan. Der ganze Text steht auch in cluster/RUNBOOK.md der Bundles.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Nicht nötig</translation>
     </message>
 </context>
 <context>
@@ -11052,16 +11327,12 @@ vorher: %2</translation>
         <translation>Oder mit einem vorhandenen Plan oder Cluster beginnen</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>Produkt-Pack wählen</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>ZIP-Dateien (*.zip);;Alle Dateien (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 unterstützt dieses Bereitstellungsmuster nicht.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Geben Sie das ZIP des Packs an, wie es heruntergeladen wurde, oder den Ordner, in den es entpackt wurde. Es wird nur gelesen, nie geändert. bin/version.txt nennt das Produkt, und davon hängt ab, welche Dateien die Bundles ändern. Ein Pack, das schon gestartet wurde, enthält Daten dieses Laufs, etwa eine Knoten-ID, die dann alle Knoten gemeinsam hätten. Ohne Pack können Sie für eine Version planen; Bundles brauchen das Pack.</translation>
     </message>
 </context>
 <context>
@@ -11364,25 +11635,6 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diff der Datei</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Diese Datei ist kein Text: Sie wird als Ganzes ersetzt.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11414,163 +11666,9 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
             <numerusform>Beheben Sie %n Fehler, um fortzufahren</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>wartet</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>läuft</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>fertig</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>übersprungen</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>Bereitstellen</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Auf den Knoten bereitstellen oder Dateien erstellen, die jemand anderes bereitstellt.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, heute %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>Nicht bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>Bereitstellung läuft</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>Geben Sie das Passwort für %1 ein</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>Geben Sie die Passwörter für %1 ein</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Auf diesem Rechner ändert DAS Setup die Installationsverzeichnisse direkt und behält eine Sicherung. Es ändern sich alle Knoten oder keiner. Ein Knoten-Bundle ist eine ZIP-Datei mit den geänderten Dateien, einem Skript, das sie bereitstellt, und einem, das die vorherigen wiederherstellt. Der Ordner cluster enthält das Runbook und das SQL. Bundles enthalten Passwörter; deshalb können nur Sie sie lesen.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>S&amp;ubversion-Passwort</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>&amp;Anzeigen</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>W&amp;eiter</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>Sch&amp;ließen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
-            <numerusform>Beheben Sie %n Fehler im Plan</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1-Passwort</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
-            <numerusform>Beheben Sie %n Fehler im Plan, um ihn bereitzustellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Als Playbooks für Ans&amp;ible</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>Über SSH konfiguriert Ansible auf diesem Rechner alle Knoten oder keinen und startet sie dann der Reihe nach. Es meldet sich mit Ihren SSH-Schlüsseln an. Sie können jederzeit stoppen und fortsetzen.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Was die Seite zeigt</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Sicherungen</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Aktuell</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Sicherungen (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>&amp;Ordner öffnen</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>&amp;Liste kopieren</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>Ab&amp;brechen</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Fortschritt</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>Wenn Sie abbrechen, bleibt nichts Angefangenes zurück.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
+        <source>Review pla&amp;n</source>
+        <translation>Plan ans&amp;ehen</translation>
     </message>
 </context>
 <context>

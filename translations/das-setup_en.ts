@@ -50,6 +50,16 @@
     </message>
 </context>
 <context>
+    <name>das::AdvancedRows</name>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>of %n analyzer</numerusform>
+            <numerusform>of %n analyzers</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::AnsibleTarget</name>
     <message numerus="yes">
         <source>%n hosts</source>
@@ -156,23 +166,6 @@
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n Spark master</numerusform>
-            <numerusform>%n Spark masters</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>of %n analyzer</numerusform>
-            <numerusform>of %n analyzers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::ConnectionRows</name>
     <message numerus="yes">
         <source>Create %n databases...</source>
@@ -189,6 +182,13 @@
         <translation>
             <numerusform>%n connection not tested</numerusform>
             <numerusform>%n connections not tested</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n connection failed</numerusform>
+            <numerusform>%n connections failed</numerusform>
         </translation>
     </message>
 </context>
@@ -234,29 +234,29 @@
     </message>
 </context>
 <context>
+    <name>das::DeployPage</name>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>Fix %n error in the plan</numerusform>
+            <numerusform>Fix %n errors in the plan</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>Fix %n error in the plan to deploy it</numerusform>
+            <numerusform>Fix %n errors in the plan to deploy it</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::EventStorePage</name>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
         <translation>
             <numerusform>HBase, %n ZooKeeper</numerusform>
             <numerusform>HBase, %n ZooKeepers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n more</numerusform>
-            <numerusform>%n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n issue</numerusform>
-            <numerusform>%n issues</numerusform>
         </translation>
     </message>
 </context>
@@ -360,6 +360,40 @@
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n hint</numerusform>
+            <numerusform>%n hints</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n node imported</numerusform>
+            <numerusform>%n nodes imported</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n issue</numerusform>
+            <numerusform>%n issues</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message numerus="yes">
         <source>%n errors in the cluster</source>
@@ -443,67 +477,6 @@
     </message>
 </context>
 <context>
-    <name>das::NodesPage</name>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::PastePopover</name>
-    <message numerus="yes">
-        <source>Paste %n rows</source>
-        <translation>
-            <numerusform>Paste %n row</numerusform>
-            <numerusform>Paste %n rows</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Change %n nodes</source>
-        <translation>
-            <numerusform>&amp;Change %n node</numerusform>
-            <numerusform>&amp;Change %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A&amp;dd %n nodes</source>
-        <translation>
-            <numerusform>A&amp;dd %n node</numerusform>
-            <numerusform>A&amp;dd %n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ReadClusterPopover</name>
-    <message numerus="yes">
-        <source>Import %n nodes</source>
-        <translation>
-            <numerusform>Import %n node</numerusform>
-            <numerusform>Import %n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n hint</numerusform>
-            <numerusform>%n hints</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n node imported</numerusform>
-            <numerusform>%n nodes imported</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::NodeCheckRun</name>
     <message numerus="yes">
         <source>%n nodes cannot be reached</source>
@@ -545,6 +518,50 @@
         <translation>
             <numerusform>This takes about %n minute.</numerusform>
             <numerusform>This takes about %n minutes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodesPage</name>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::PastePopover</name>
+    <message numerus="yes">
+        <source>Paste %n rows</source>
+        <translation>
+            <numerusform>Paste %n row</numerusform>
+            <numerusform>Paste %n rows</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Change %n nodes</source>
+        <translation>
+            <numerusform>&amp;Change %n node</numerusform>
+            <numerusform>&amp;Change %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A&amp;dd %n nodes</source>
+        <translation>
+            <numerusform>A&amp;dd %n node</numerusform>
+            <numerusform>A&amp;dd %n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>das::ReadClusterPopover</name>
+    <message numerus="yes">
+        <source>Import %n nodes</source>
+        <translation>
+            <numerusform>Import %n node</numerusform>
+            <numerusform>Import %n nodes</numerusform>
         </translation>
     </message>
 </context>
@@ -686,23 +703,6 @@
         <translation>
             <numerusform>Fix %n error to continue</numerusform>
             <numerusform>Fix %n errors to continue</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Fix %n error in the plan</numerusform>
-            <numerusform>Fix %n errors in the plan</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Fix %n error in the plan to deploy it</numerusform>
-            <numerusform>Fix %n errors in the plan to deploy it</numerusform>
         </translation>
     </message>
 </context>

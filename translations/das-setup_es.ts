@@ -475,18 +475,6 @@
         <translation>el dominio del clúster</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>el host de MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>el puerto de MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>el usuario de MySQL</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>las opciones de la URL</translation>
     </message>
@@ -517,10 +505,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>la carpeta de datos de HDFS</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>Enabled del sincronizador de despliegue</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -653,10 +637,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>Funciona, pero se pierde con el nodo.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>Use una base de datos MySQL</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3816,10 +3796,6 @@
         <translation>Elimine la base de datos, créela de nuevo y ejecute el script como indica el runbook, sin -Dsetup</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL se ha quedado sin conexiones</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>Aumente max_connections: cada nodo abre unas 50 con cada base de datos</translation>
     </message>
@@ -3840,28 +3816,12 @@
         <translation>Créela: das-setup databases muestra el SQL</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL rechaza la cuenta: contraseña incorrecta, un host desde el que no puede entrar o un alias de Secure Vault sin su entrada</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>Pruebe la cuenta con das-setup probe; compare la fuente de datos con cipher-text.properties</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>No se puede llegar a MySQL desde el nodo</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>Compruebe su dirección, puerto y cortafuegos con das-setup probe, ejecutado en este nodo</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>Falta el controlador de MySQL</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Ponga el jar de Connector/J que corresponda a la clase del controlador en la carpeta que indica el README del paquete y arranque de nuevo</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6767,6 +6727,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>Establezca «%1» allí</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. Descárguelo de %2 e indíquelo en el plan</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>Descarga con Maven los jar que faltan y los incluye</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>Dibuja el flujo de eventos en 16:9, para una presentación</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>En cada nodo del ESB, sustituya esta línea en conf/synapse.properties. Después reinicie el ESB.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>el uso del sincronizador de despliegue</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 es un servidor independiente</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>Para crear un clúster, añada un segundo nodo</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 solo cuenta para el cuórum</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup no cambia este servidor ni las listas de miembros.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>el host de la base de datos</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>el puerto de la base de datos</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>el usuario de la base de datos</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>La descarga tiene una suma de comprobación incorrecta</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>No disponible mediante Maven</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>Maven no está instalado en este equipo</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven falló. Para ver el motivo, ejecute: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>Publicadores</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>Almacenes</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>Usuarios de paneles</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>Use bases de datos separadas solo en un clúster nuevo</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup no gestiona bases de datos %1</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>Cree sus tablas y añada su controlador a mano</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>Solo se usaría %1</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>Introduzca un solo host o una URL JDBC con %1</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 rechaza los certificados autofirmados</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>Añada encrypt=true o encrypt=false a la URL JDBC</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 carece de los ajustes de pertenencia del clúster</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>El plan conserva los de cada nodo. Un nodo nuevo no se uniría.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>Copie la sección clustering de axis2.xml de un nodo en ejecución</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>Un nombre de tabla es demasiado largo para esta versión de Oracle</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>Acceso denegado por el servidor de bases de datos: usuario, contraseña o host incorrectos, o falta una entrada de Secure Vault</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>Añada el jar del controlador según el README del paquete y reinicie el servidor</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>Compare KeyAlias de carbon.xml con keytool -list</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>Inofensivo mientras se inicia el nodo pasivo</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>Importe el certificado del servidor en el client-truststore.jks del cliente</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Aumente el parámetro PROCESSES de Oracle</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>Un extremo de una conexión no confía en el certificado del otro</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>Spark se ha detenido, por ejemplo tras una caída de la base de datos</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>Falta el controlador JDBC</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>No se puede llegar al servidor de bases de datos desde el nodo</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>El servidor de bases de datos tiene demasiadas conexiones</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>Puede que el alias de clave de carbon.xml falte en el almacén de claves</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>El nombre de servicio o SID no existe en el servidor Oracle</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Use Oracle 12.2 o posterior</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6860,6 +6996,96 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Un nombre para cada nodo nuevo, o uno con numeración correlativa.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;Dominio del clúster</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>cambio del dominio del clúster</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>El dominio del clúster en axis2.xml de todos los nodos. Un nodo con otro dominio arranca, pero nunca se une.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Los nodos solo se unen a miembros de su mismo dominio.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;Masters de Spark</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>cambio de los masters de Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count en spark-defaults.conf de los analizadores. Spark espera hasta que haya tantos analizadores en marcha: con un número demasiado alto no arranca nunca.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>Uno trabaja y el otro toma el relevo. Con más masters que analizadores, Spark no arrancaría.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>&amp;Enlace simbólico</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>cambio del enlace simbólico</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link en spark-defaults.conf de los analizadores. Si el enlace falta o apunta a otro sitio, Spark no encuentra las bibliotecas del servidor. Déjelo vacío si todas las instalaciones tienen la misma ruta.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>La misma ruta en todos los nodos; en cada uno apunta a su propia instalación.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>Guardar el estado del &amp;procesamiento de eventos</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>elección de la persistencia</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Establece la persistencia en event-processor.xml de los receptores. El servidor nunca borra sus archivos en cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>En modo HA, los receptores reanudan sus consultas tras un reinicio.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Guardar las contraseñas en Secure &amp;Vault</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>elección de Secure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>Los archivos de configuración contienen alias en lugar de contraseñas. Hasta que se ejecute ciphertool.sh en un nodo, su servidor no puede leerlas.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del almacén de claves.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>de %n analizador</numerusform>
+            <numerusform>de %n analizadores</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7201,6 +7427,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Distribuciones completas: requiere el ZIP de la distribución</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>Los nodos también necesitan %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7335,10 +7565,6 @@ antes: %2</translation>
         <translation>Aún no se pueden mostrar los cambios</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>Ir a Producto</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>Ir a Bases de datos</translation>
     </message>
@@ -7396,112 +7622,22 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>Clúster y Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>Valores que comparten todos los nodos.</translation>
+        <source>Open dashboard</source>
+        <translation>Abrir panel</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;Dominio del clúster</translation>
+        <source>Open console</source>
+        <translation>Abrir consola</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>cambio del dominio del clúster</translation>
+        <source>Copy settings for publishers</source>
+        <translation>Copiar ajustes para publicadores</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Los nodos solo se unen a miembros de su mismo dominio.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;Masters de Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>cambio de los masters de Spark</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Uno trabaja y el otro toma el relevo. Con más masters que analizadores, Spark no arrancaría.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>&amp;Enlace simbólico</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>cambio del enlace simbólico</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>La misma ruta en todos los nodos; en cada uno apunta a su propia instalación.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>Guardar el estado del &amp;procesamiento de eventos</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>elección de la persistencia</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>En modo HA, los receptores reanudan sus consultas tras un reinicio.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Guardar las contraseñas en Secure &amp;Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>elección de Secure Vault</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del almacén de claves.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n master de Spark</numerusform>
-            <numerusform>%n masters de Spark</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>El dominio va al axis2.xml de todos los nodos. Los nodos de otro dominio no se unen, así que dos clústeres en una misma red necesitan dos nombres. Los masters de Spark son analizadores: uno trabaja y los demás esperan. Con más masters que analizadores, Spark no arranca. El enlace simbólico es una misma ruta en todos los nodos que lleva a la instalación de cada nodo: los executors de Spark leen la configuración bajo ella. El procesamiento de eventos en modo HA puede guardar en disco el estado de sus consultas, desde DAS 3.1.0. Con Secure Vault las contraseñas salen de los archivos de configuración: antes del primer arranque, ciphertool.sh las cifra en cada nodo con su almacén de claves, como indica el runbook.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>de %n analizador</numerusform>
-            <numerusform>de %n analizadores</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>El dominio del clúster en axis2.xml de todos los nodos. Un nodo con otro dominio arranca, pero nunca se une.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count en spark-defaults.conf de los analizadores. Spark espera hasta que haya tantos analizadores en marcha: con un número demasiado alto no arranca nunca.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link en spark-defaults.conf de los analizadores. Si el enlace falta o apunta a otro sitio, Spark no encuentra las bibliotecas del servidor. Déjelo vacío si todas las instalaciones tienen la misma ruta.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Establece la persistencia en event-processor.xml de los receptores. El servidor nunca borra sus archivos en cep_persistence.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Los archivos de configuración contienen alias en lugar de contraseñas. Hasta que se ejecute ciphertool.sh en un nodo, su servidor no puede leerlas.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Inicie sesión como el AdminUser de user-mgt.xml: originalmente admin, con la contraseña admin.</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7800,13 @@ antes: %2</translation>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>Probado (%1) en %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n conexión fallida</numerusform>
+            <numerusform>%n conexiones fallidas</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7829,10 +7972,6 @@ antes: %2</translation>
         <translation>Elegir el jar del controlador</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>No se cambió nada en el servidor.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Archivos Java (*.jar)</translation>
     </message>
@@ -7963,6 +8102,187 @@ antes: %2</translation>
             <numerusform>&amp;Crear %n base de datos...</numerusform>
             <numerusform>&amp;Crear %n bases de datos...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>La prueba no cambia nada.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>en espera</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>en curso</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>hecho</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>omitido</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>Desplegar</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>Despliegue en los nodos, o cree archivos para que otra persona los despliegue.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1, hoy, %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Error</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>Sin desplegar</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>Despliegue en curso</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Escriba la contraseña de %1</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>Escriba las contraseñas de %1</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>En este equipo, DAS Setup cambia directamente las instalaciones y guarda una copia de seguridad. Cambian todos los nodos o ninguno. Un paquete de nodo es un zip con los archivos cambiados, un script que los despliega y otro que restaura los anteriores. La carpeta cluster contiene el runbook y el SQL. Los paquetes contienen contraseñas, así que solo usted puede leerlos.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Contraseña de S&amp;ubversion</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>M&amp;ostrar</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>Si&amp;guiente</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Cerrar</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>Corrija %n error del plan</numerusform>
+            <numerusform>Corrija %n errores del plan</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>Contraseña de &amp;%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>Corrija %n error del plan para desplegarlo</numerusform>
+            <numerusform>Corrija %n errores del plan para desplegarlo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>Como playbooks para &amp;Ansible</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>Por SSH, Ansible en este equipo configura todos los nodos o ninguno y luego los inicia en orden. Inicia sesión con sus claves SSH. Puede detener y reanudar en cualquier momento.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>Qué muestra la página</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Copias de seguridad</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Al día</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>Copias de seguridad (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>A&amp;brir carpeta</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>Cop&amp;iar lista</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Detener</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progreso</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>Si detiene el proceso, no queda nada de lo empezado.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>DAS Setup se cerró durante un despliegue</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>El paso actual termina por sí solo, lo que puede tardar unos minutos. Después despliegue de nuevo para reanudar.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>&amp;Abrir %1</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;Más tarde</translation>
     </message>
 </context>
 <context>
@@ -8206,6 +8526,10 @@ antes: %2</translation>
         <source>R&amp;eport as PDF...</source>
         <translation>Inf&amp;orme en PDF...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>PNG en &amp;16:9, para una presentación...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8383,39 +8707,6 @@ antes: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Resuelto: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n más</numerusform>
-            <numerusform>%n más</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n problema</numerusform>
-            <numerusform>%n problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Problemas de esta página</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, la primera de %2</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Problemas</translation>
     </message>
 </context>
 <context>
@@ -8861,6 +9152,135 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n sugerencia</numerusform>
+            <numerusform>%n sugerencias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>sin problemas</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>Resultados de la importación</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>&amp;Copiar todo</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>Mostrar &amp;topología</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n nodo importado</numerusform>
+            <numerusform>%n nodos importados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. Revise el plan y guárdelo.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup no gestiona estos ajustes y nunca los cambia.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Ajuste</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Dónde</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Archivo</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>No gestionado (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>Pasa al plan (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n más</numerusform>
+            <numerusform>%n más</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n problema</numerusform>
+            <numerusform>%n problemas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>Problemas de esta página</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, la primera de %2</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>Guarde estos jar en su carpeta Descargas</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>&amp;Abrir en el navegador</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>descarga de los jar</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>Cancelar (%1 de %2)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>Descargar jar</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9122,73 +9542,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>Copiar el runbook completo</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimir...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>G&amp;uardar como...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>Añada nodos para ver sus comandos de inicio.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>Elija un producto para ver los comandos de inicio.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>Añadir &amp;nodos</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>Elegir el pro&amp;ducto</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>Guardar el runbook</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>No se guardó el runbook</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>Pasos para instalar e iniciar el clúster.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>Copiar run&amp;book</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 de %2 hechos</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>Estos son los comandos del runbook, en su orden, con los valores de este plan. DAS Setup no ejecuta ninguno. Copie uno, ejecútelo en el nodo indicado al lado y continúe cuando haya terminado. El orden importa: las tablas y Hadoop van antes del primer nodo, y los nodos de un mismo rol arrancan juntos. Lo que se marca queda marcado con el plan. El texto completo está también en cluster/RUNBOOK.md de los paquetes.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>No es necesario</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9287,6 +9640,103 @@ antes: %2</translation>
             <numerusform>cambio de %n nodo</numerusform>
             <numerusform>cambio de %n nodos</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Comprobando los nodos</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>No se pudieron comprobar los nodos</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>Compare las claves de host y confíe en ellas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>No se puede llegar a %n nodo</numerusform>
+            <numerusform>No se puede llegar a %n nodos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>Comprobando %n nodo</numerusform>
+            <numerusform>Comprobando %n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>Comprueba los requisitos y las conexiones de cada nodo. No se cambia nada.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>&amp;Volver a comprobar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>%n clave de host desconocida</numerusform>
+            <numerusform>%n claves de host desconocidas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>Compare las huellas de la tabla con las de los hosts.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>Con&amp;fiar en ellos</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>Om&amp;itir esos nodos</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n nodo tiene problemas</numerusform>
+            <numerusform>%n nodos tienen problemas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>Seleccione un nodo y pulse Entrar para ver los detalles.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nodo está listo</numerusform>
+            <numerusform>%n nodos están listos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>Los servidores arrancan grupo a grupo, cada uno cuando se ha unido el anterior.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>Eso tarda alrededor de %n minuto.</numerusform>
+            <numerusform>Eso tarda alrededor de %n minutos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>Compruebe los nodos para continuar</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>Los nodos no se han comprobado</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>Co&amp;mprobar nodos</translation>
     </message>
 </context>
 <context>
@@ -9483,53 +9933,120 @@ antes: %2</translation>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>Si este equipo conoce los nombres (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>Qué muestra la página</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Avanzado</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>Elija una distribución del producto</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>Distribución de otra versión</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Versión de la distribución desconocida</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Distribución no compatible</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Distribución ilegible</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Distribución no encontrada</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>Leyendo la distribución del producto</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>Elija una distribución de la versión planificada</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Elija la versión de la distribución</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Elija una distribución compatible</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Elija otra distribución</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>La distribución del producto tal como se descargó, en la versión de los nodos.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>El zip o la carpeta de WSO2</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>&amp;Distribución del producto</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>Elegir &amp;zip...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>Elegir carpeta...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>Usar ejemplo</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>Para probar DAS Setup sin una distribución del producto, use la de ejemplo.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>Elegir la distribución del producto</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Archivos zip (*.zip);;Todos los archivos (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>Elegir la carpeta de la distribución del producto</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>No se escribió la distribución de ejemplo</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>elección de la distribución del producto</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>Reconocida</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>una carpeta desempaquetada</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>un zip de %1</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>; kernel %1, analítica %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>Contenido</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>Controlador de MySQL</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>no está en la distribución; se elige en Bases de datos</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>Bibliotecas cliente SVN</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>no está en la distribución; se elige en Sincronizador de despliegue</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>Reconocida por</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>Archivos cambiados por nodo</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>hasta %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 no se puede usar como distribución del producto</translation>
@@ -9551,30 +10068,6 @@ antes: %2</translation>
         <translation>Reconocida por bin/version.txt. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>Los eventos van a HBase o MySQL; los archivos de índice, a HDFS.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>Los eventos se guardan en HBase o MySQL. Los archivos de índice se quedan en los indexadores.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>El procesamiento de eventos funciona en modo HA en los receptores. Sus puertos 11224 y 10005 siguen el desplazamiento de puertos.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>El procesamiento de eventos funciona en modo HA en los receptores. En esta versión, sus tres puertos no siguen el desplazamiento de puertos.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>Las tareas programadas esperan a sus servidores de tareas: los nodos de un mismo rol arrancan juntos.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 y 8 necesitan un paso más, descrito en el runbook.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>¿De qué versión es esta distribución?</translation>
     </message>
@@ -9582,17 +10075,9 @@ antes: %2</translation>
         <source>Its files match several versions.</source>
         <translation>Sus archivos corresponden a varias versiones.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>sus demás archivos; bin/version.txt no indica la versión</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1, perfil de analítica</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>Leyendo %1</translation>
@@ -9612,14 +10097,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>Lo que conlleva esta versión</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>Distribuciones compatibles</translation>
     </message>
 </context>
 <context>
@@ -9942,123 +10419,8 @@ antes: %2</translation>
         <translation>La versión de los nodos.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>o</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>Leerla de la distri&amp;bución...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>elección del producto</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>Producto</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>El zip o la carpeta de WSO2.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>Distribución de otra versión</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Distribución no compatible</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Distribución ilegible</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Distribución no encontrada</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>Leyendo la distribución del producto</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>Elija una distribución de la versión planificada</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Elija una distribución compatible</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Elija otra distribución</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Introduzca el zip de la distribución tal como se descargó, o la carpeta donde se desempaquetó. Solo se lee, nunca se cambia. bin/version.txt dice qué producto es, y eso decide qué archivos cambian los paquetes. Una distribución que se ha arrancado contiene datos de esa ejecución, como un id de nodo que compartirían todos los nodos. Sin distribución puede planificar para una versión; los paquetes sí la necesitan.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>&amp;Distribución del producto</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>Elija un zip o una carpeta descomprimida, o suéltelo en esta página.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>Elegir &amp;zip...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>Elegir &amp;carpeta...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>Usar la distribución de &amp;ejemplo</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>Elegir la distribución del producto</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Archivos zip (*.zip);;Todos los archivos (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>Elegir la carpeta de la distribución del producto</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>No se escribió la distribución de ejemplo</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>elección de la distribución del producto</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>Reconocida</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>La distribución del producto tal como se descargó, en la versión de los nodos.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>Versión de la distribución desconocida</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Elija la versión de la distribución</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>Para probar DAS Setup sin una distribución del producto, use la de ejemplo.</translation>
     </message>
 </context>
 <context>
@@ -10139,75 +10501,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n sugerencia</numerusform>
-            <numerusform>%n sugerencias</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>sin problemas</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>Resultados de la importación</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>&amp;Copiar todo</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Cerrar</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>Mostrar &amp;topología</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n nodo importado</numerusform>
-            <numerusform>%n nodos importados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Revise el plan y guárdelo.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup no gestiona estos ajustes y nunca los cambia.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>Ajuste</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Valor</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>Dónde</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Archivo</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>No gestionado (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>Pasa al plan (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10265,88 +10558,22 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>Comprobando los nodos</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>No se pudieron comprobar los nodos</translation>
+        <source>Changes in the file</source>
+        <translation>Diferencia del archivo</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Compare las claves de host y confíe en ellas</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>No se puede llegar a %n nodo</numerusform>
-            <numerusform>No se puede llegar a %n nodos</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>Comprobando %n nodo</numerusform>
-            <numerusform>Comprobando %n nodos</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>Archivos</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Comprueba los requisitos y las conexiones de cada nodo. No se cambia nada.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Volver a comprobar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n clave de host desconocida</numerusform>
-            <numerusform>%n claves de host desconocidas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Compare las huellas de la tabla con las de los hosts.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>Con&amp;fiar en ellos</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>Om&amp;itir esos nodos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nodo tiene problemas</numerusform>
-            <numerusform>%n nodos tienen problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Seleccione un nodo y pulse Entrar para ver los detalles.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nodo está listo</numerusform>
-            <numerusform>%n nodos están listos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Los servidores arrancan grupo a grupo, cada uno cuando se ha unido el anterior.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Eso tarda alrededor de %n minuto.</numerusform>
-            <numerusform>Eso tarda alrededor de %n minutos.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Este archivo no es texto: se reemplaza entero.</translation>
     </message>
 </context>
 <context>
@@ -10677,22 +10904,70 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>DAS Setup se cerró durante un despliegue</translation>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>El paso actual termina por sí solo, lo que puede tardar unos minutos. Después despliegue de nuevo para reanudar.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>Copiar el runbook completo</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>&amp;Abrir %1</translation>
+        <source>&amp;Print...</source>
+        <translation>&amp;Imprimir...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>&amp;Más tarde</translation>
+        <source>&amp;Save as...</source>
+        <translation>G&amp;uardar como...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>Añada nodos para ver sus comandos de inicio.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>Elija un producto para ver los comandos de inicio.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>Añadir &amp;nodos</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>Elegir el pro&amp;ducto</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>Guardar el runbook</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>No se guardó el runbook</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>Pasos para instalar e iniciar el clúster.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>Copiar run&amp;book</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%1 de %2 hechos</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>Estos son los comandos del runbook, en su orden, con los valores de este plan. DAS Setup no ejecuta ninguno. Copie uno, ejecútelo en el nodo indicado al lado y continúe cuando haya terminado. El orden importa: las tablas y Hadoop van antes del primer nodo, y los nodos de un mismo rol arrancan juntos. Lo que se marca queda marcado con el plan. El texto completo está también en cluster/RUNBOOK.md de los paquetes.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>No es necesario</translation>
     </message>
 </context>
 <context>
@@ -11052,16 +11327,12 @@ antes: %2</translation>
         <translation>O empiece con un plan o clúster existente</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>Elegir la distribución del producto</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Archivos zip (*.zip);;Todos los archivos (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 no admite este patrón de despliegue.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Introduzca el zip de la distribución tal como se descargó, o la carpeta donde se desempaquetó. Solo se lee, nunca se cambia. bin/version.txt dice qué producto es, y eso decide qué archivos cambian los paquetes. Una distribución que se ha arrancado contiene datos de esa ejecución, como un id de nodo que compartirían todos los nodos. Sin distribución puede planificar para una versión; los paquetes sí la necesitan.</translation>
     </message>
 </context>
 <context>
@@ -11364,25 +11635,6 @@ Suelte el registro en la fila de su nodo.</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diferencia del archivo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este archivo no es texto: se reemplaza entero.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11414,163 +11666,9 @@ Suelte el registro en la fila de su nodo.</translation>
             <numerusform>Corrija %n errores para continuar</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>en espera</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>en curso</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>hecho</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>omitido</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>Desplegar</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Despliegue en los nodos, o cree archivos para que otra persona los despliegue.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, hoy, %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Error</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>Sin desplegar</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>Despliegue en curso</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>Escriba la contraseña de %1</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>Escriba las contraseñas de %1</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>En este equipo, DAS Setup cambia directamente las instalaciones y guarda una copia de seguridad. Cambian todos los nodos o ninguno. Un paquete de nodo es un zip con los archivos cambiados, un script que los despliega y otro que restaura los anteriores. La carpeta cluster contiene el runbook y el SQL. Los paquetes contienen contraseñas, así que solo usted puede leerlos.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Contraseña de S&amp;ubversion</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>M&amp;ostrar</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>Si&amp;guiente</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Cerrar</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Corrija %n error del plan</numerusform>
-            <numerusform>Corrija %n errores del plan</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>Contraseña de &amp;%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Corrija %n error del plan para desplegarlo</numerusform>
-            <numerusform>Corrija %n errores del plan para desplegarlo</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Como playbooks para &amp;Ansible</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>Por SSH, Ansible en este equipo configura todos los nodos o ninguno y luego los inicia en orden. Inicia sesión con sus claves SSH. Puede detener y reanudar en cualquier momento.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Qué muestra la página</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Copias de seguridad</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Al día</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Copias de seguridad (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>A&amp;brir carpeta</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>Cop&amp;iar lista</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Detener</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progreso</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>Si detiene el proceso, no queda nada de lo empezado.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>Review pla&amp;n</source>
+        <translation>Revisar confi&amp;guración</translation>
     </message>
 </context>
 <context>

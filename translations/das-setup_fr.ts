@@ -475,18 +475,6 @@
         <translation>le domaine du cluster</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>l’hôte MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>le port MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>l’utilisateur MySQL</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>les options de l’URL</translation>
     </message>
@@ -517,10 +505,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>le dossier de données HDFS</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>Enabled du synchroniseur de déploiement</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -653,10 +637,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>Cela fonctionne, mais disparaît avec le nœud.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>Utilisez une base MySQL</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3816,10 +3796,6 @@
         <translation>Supprimez la base, recréez-la et exécutez le script comme l’indique le runbook, sans -Dsetup</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL est à court de connexions</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>Augmentez max_connections&#xa0;: chaque nœud en ouvre environ 50 vers chaque base</translation>
     </message>
@@ -3840,28 +3816,12 @@
         <translation>Créez-la&#xa0;: das-setup databases affiche le SQL</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL refuse le compte&#xa0;: mot de passe incorrect, hôte non autorisé, ou alias Secure Vault sans entrée</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>Essayez le compte avec das-setup probe&#xa0;; comparez la source de données avec cipher-text.properties</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>MySQL est injoignable depuis le nœud</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>Vérifiez son adresse, son port et le pare-feu avec das-setup probe, lancé sur ce nœud</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>Le pilote MySQL manque</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Mettez le jar Connector/J qui correspond à la classe du pilote dans le dossier indiqué par le README de l’archive, puis redémarrez</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6767,6 +6727,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>Définissez-y « %1 »</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. Téléchargez-le depuis %2 et indiquez-le dans le plan</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>Télécharge les jar manquants avec Maven et les inclut</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>Dessine le flux des événements en 16:9, pour une présentation</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Sur chaque nœud ESB, remplacez cette ligne dans conf/synapse.properties. Redémarrez ensuite l’ESB.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>l’utilisation du synchroniseur de déploiement</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 est un serveur autonome</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>Pour créer un cluster, ajoutez un deuxième nœud</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 ne compte que pour le quorum</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup ne modifie ni ce serveur ni les listes de membres.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>l’hôte de la base de données</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>le port de la base de données</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>l’utilisateur de la base de données</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>La somme de contrôle du téléchargement est incorrecte</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>Indisponible via Maven</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>Maven n’est pas installé sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven a échoué. Pour en voir la cause, exécutez : %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>Émetteurs</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>Stockage</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>Utilisateurs</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>N’utilisez des bases distinctes que pour un nouveau cluster</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup ne gère pas les bases de données %1</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>Créez leurs tables et ajoutez leur pilote à la main</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>Seul %1 serait utilisé</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>Saisissez un seul hôte, ou une URL JDBC avec %1</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 refuse les certificats autosignés</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>Ajoutez encrypt=true ou encrypt=false à l’URL JDBC</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 n’a pas les paramètres d’appartenance du cluster</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>Le plan conserve ceux de chaque nœud. Un nouveau nœud ne rejoindrait pas le cluster.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>Copiez la section clustering d’axis2.xml depuis un nœud en service</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>Un nom de table est trop long pour cette version d’Oracle</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>Accès refusé par le serveur de bases de données : utilisateur, mot de passe ou hôte incorrect, ou entrée Secure Vault manquante</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>Ajoutez le jar du pilote selon le README du paquet, puis redémarrez le serveur</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>Comparez KeyAlias dans carbon.xml avec keytool -list</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>Sans gravité pendant le démarrage du nœud passif</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>Importez le certificat du serveur dans le client-truststore.jks du client</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Augmentez le paramètre PROCESSES d’Oracle</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>Une extrémité d’une connexion n’approuve pas le certificat de l’autre</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>Spark s’est arrêté, par exemple après une panne de la base de données</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>Le pilote JDBC manque</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>Le serveur de bases de données est injoignable depuis le nœud</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>Le serveur de bases de données a trop de connexions</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>L’alias de clé de carbon.xml manque peut-être dans le keystore</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>Le nom de service ou le SID n’existe pas sur le serveur Oracle</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Utilisez Oracle 12.2 ou ultérieur</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6860,6 +6996,96 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Un nom pour chaque nouveau nœud, ou un nom à numéroter.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;Domaine du cluster</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>modification du domaine du cluster</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>Le domaine du cluster dans axis2.xml de chaque nœud. Un nœud qui en a un autre démarre, mais ne rejoint jamais le cluster.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Les nœuds ne rejoignent que des membres du même domaine.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;Masters Spark</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>modification des masters Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count dans spark-defaults.conf des analyseurs. Spark attend que ce nombre d’analyseurs fonctionne&#xa0;: trop élevé, il ne démarre jamais.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>L’un travaille, l’autre prend le relais. Avec plus de masters que d’analyseurs, Spark ne démarrerait pas.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>&amp;Lien symbolique</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>modification du lien symbolique</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link dans spark-defaults.conf des analyseurs. Si le lien manque ou mène ailleurs, Spark ne trouve pas les bibliothèques du serveur. Laissez ce champ vide si toutes les installations ont le même chemin.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>Le même chemin sur chaque nœud, pointant vers l’installation de celui-ci.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>&amp;Conserver l’état du traitement des événements</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>choix de la persistance</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Définit la persistance dans event-processor.xml des récepteurs. Le serveur ne supprime jamais ses fichiers dans cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>En mode HA, les récepteurs reprennent leurs requêtes après un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Garder les mots de passe dans Secure &amp;Vault</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>choix de Secure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>Les fichiers de configuration contiennent des alias au lieu des mots de passe. Tant que ciphertool.sh n’a pas été exécuté sur un nœud, son serveur ne peut pas les lire.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Chiffre les mots de passe des fichiers de configuration. Chaque démarrage exige le mot de passe du magasin de clés.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>sur %n analyseur</numerusform>
+            <numerusform>sur %n analyseurs</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7201,6 +7427,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Packs complets : nécessite le ZIP du pack</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>Les nœuds ont aussi besoin de %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7335,10 +7565,6 @@ avant&#xa0;: %2</translation>
         <translation>Les modifications ne peuvent pas encore être affichées</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>Aller à Produit</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>Aller à Bases de données</translation>
     </message>
@@ -7396,112 +7622,22 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>Cluster et Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>Valeurs que tous les nœuds partagent.</translation>
+        <source>Open dashboard</source>
+        <translation>Ouvrir le tableau de bord</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;Domaine du cluster</translation>
+        <source>Open console</source>
+        <translation>Ouvrir la console</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>modification du domaine du cluster</translation>
+        <source>Copy settings for publishers</source>
+        <translation>Copier les paramètres des émetteurs</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Les nœuds ne rejoignent que des membres du même domaine.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;Masters Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>modification des masters Spark</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>L’un travaille, l’autre prend le relais. Avec plus de masters que d’analyseurs, Spark ne démarrerait pas.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>&amp;Lien symbolique</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>modification du lien symbolique</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>Le même chemin sur chaque nœud, pointant vers l’installation de celui-ci.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;Conserver l’état du traitement des événements</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>choix de la persistance</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>En mode HA, les récepteurs reprennent leurs requêtes après un redémarrage.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Garder les mots de passe dans Secure &amp;Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>choix de Secure Vault</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Chiffre les mots de passe des fichiers de configuration. Chaque démarrage exige le mot de passe du magasin de clés.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n master Spark</numerusform>
-            <numerusform>%n masters Spark</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>Le domaine va dans axis2.xml de chaque nœud. Les nœuds d’un autre domaine ne se joignent pas au cluster&#xa0;: deux clusters sur un même réseau exigent donc deux noms. Les masters Spark sont des analyseurs&#xa0;: l’un travaille, les autres attendent. Avec plus de masters que d’analyseurs, Spark ne démarre pas. Le lien symbolique est un chemin unique, le même sur chaque nœud, qui mène à l’installation de ce nœud&#xa0;: les exécuteurs Spark lisent la configuration en dessous. Le traitement des événements en mode HA peut conserver l’état de ses requêtes sur disque, à partir de DAS 3.1.0. Avec Secure Vault, les mots de passe quittent les fichiers de configuration&#xa0;: avant le premier démarrage, ciphertool.sh les chiffre sur chaque nœud avec le magasin de clés local, comme l’indique le runbook.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>sur %n analyseur</numerusform>
-            <numerusform>sur %n analyseurs</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>Le domaine du cluster dans axis2.xml de chaque nœud. Un nœud qui en a un autre démarre, mais ne rejoint jamais le cluster.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count dans spark-defaults.conf des analyseurs. Spark attend que ce nombre d’analyseurs fonctionne&#xa0;: trop élevé, il ne démarre jamais.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link dans spark-defaults.conf des analyseurs. Si le lien manque ou mène ailleurs, Spark ne trouve pas les bibliothèques du serveur. Laissez ce champ vide si toutes les installations ont le même chemin.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Définit la persistance dans event-processor.xml des récepteurs. Le serveur ne supprime jamais ses fichiers dans cep_persistence.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Les fichiers de configuration contiennent des alias au lieu des mots de passe. Tant que ciphertool.sh n’a pas été exécuté sur un nœud, son serveur ne peut pas les lire.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Connectez-vous avec l’AdminUser de user-mgt.xml : à l’origine admin, avec le mot de passe admin.</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7800,13 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>Testé à %1 en %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n connexion en échec</numerusform>
+            <numerusform>%n connexions en échec</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7829,10 +7972,6 @@ avant&#xa0;: %2</translation>
         <translation>Choisir le jar du pilote</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>Rien n’a été modifié sur le serveur.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Archives Java (*.jar)</translation>
     </message>
@@ -7963,6 +8102,187 @@ avant&#xa0;: %2</translation>
             <numerusform>&amp;Créer %n base de données...</numerusform>
             <numerusform>&amp;Créer %n bases de données...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>Le test ne modifie rien.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>en attente</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>en cours</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>terminé</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>ignoré</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>Déployer</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>Déployez sur les nœuds, ou créez des fichiers que quelqu’un d’autre déploiera.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1, aujourd’hui %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Échec</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>Non déployé</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>Déploiement en cours</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Saisissez le mot de passe de %1</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>Saisissez les mots de passe de %1</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>Sur cet ordinateur, DAS Setup modifie directement les dossiers d’installation et garde une sauvegarde. Tous les nœuds changent, ou aucun. L’archive d’un nœud est un zip avec les fichiers modifiés, un script qui les déploie et un autre qui restaure les fichiers précédents. Le dossier cluster contient le runbook et le SQL. Les archives contiennent des mots de passe : vous seul pouvez les lire.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Mot de passe S&amp;ubversion</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>&amp;Afficher</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Suivant</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Fermer</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>Corrigez %n erreur du plan</numerusform>
+            <numerusform>Corrigez %n erreurs du plan</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>Mot de passe &amp;%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>Corrigez %n erreur du plan pour le déployer</numerusform>
+            <numerusform>Corrigez %n erreurs du plan pour le déployer</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>En play&amp;books pour Ansible</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>Par SSH, Ansible sur cet ordinateur configure tous les nœuds ou aucun, puis les démarre dans l’ordre. Il se connecte avec vos clés SSH. Vous pouvez arrêter et reprendre à tout moment.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>Ce que montre la page</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Sauvegardes</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>À jour</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>Sauvegardes (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>&amp;Ouvrir le dossier</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>Copier la &amp;liste</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Arrêter</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progression</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>Si vous arrêtez, rien de ce qui a été commencé ne reste.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>DAS Setup s’est fermé pendant un déploiement</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>L’étape en cours se termine d’elle-même, ce qui peut prendre quelques minutes. Déployez ensuite à nouveau pour reprendre.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>&amp;Ouvrir %1</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>Plus &amp;tard</translation>
     </message>
 </context>
 <context>
@@ -8206,6 +8526,10 @@ avant&#xa0;: %2</translation>
         <source>R&amp;eport as PDF...</source>
         <translation>&amp;Rapport en PDF...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>PNG en &amp;16:9, pour une présentation...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8383,39 +8707,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Résolu&#xa0;: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>%n de plus</numerusform>
-            <numerusform>%n de plus</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n problème</numerusform>
-            <numerusform>%n problèmes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Problèmes de cette page</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, première de %2</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Problèmes</translation>
     </message>
 </context>
 <context>
@@ -8861,6 +9152,135 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n conseil</numerusform>
+            <numerusform>%n conseils</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>aucun problème</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>Résultats de l’importation</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>T&amp;out copier</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>Afficher la &amp;topologie</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n nœud importé</numerusform>
+            <numerusform>%n nœuds importés</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. Vérifiez le plan, puis enregistrez-le.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup ne gère pas ces réglages et ne les modifie jamais.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Réglage</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valeur</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Où</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Fichier</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>Non géré (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>Repris (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n de plus</numerusform>
+            <numerusform>%n de plus</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n problème</numerusform>
+            <numerusform>%n problèmes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>Problèmes de cette page</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, première de %2</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problèmes</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>Enregistrez ces jar dans votre dossier Téléchargements</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>&amp;Ouvrir dans le navigateur</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>téléchargement des jar</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>Annuler (%1 sur %2)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>Télécharger les jar</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9122,73 +9542,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>Copier tout le runbook</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimer...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;Enregistrer sous...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>Ajoutez des nœuds pour voir leurs commandes de démarrage.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>Choisissez un produit pour voir les commandes de démarrage.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>Ajouter des &amp;nœuds</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>Choisir le pro&amp;duit</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>Enregistrer le runbook</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>Le runbook n’a pas été enregistré</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>Les étapes pour installer et démarrer le cluster.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>Copier le &amp;runbook</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>Fait&#xa0;: %1 sur %2</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>Voici les commandes du runbook, dans leur ordre, avec les valeurs de ce plan. DAS Setup n’en exécute aucune. Copiez-en une, exécutez-la sur le nœud indiqué à côté, et continuez quand elle est terminée. L’ordre compte&#xa0;: les tables et Hadoop viennent avant le premier nœud, et les nœuds d’un même rôle démarrent ensemble. Ce qui est coché le reste avec le plan. Le texte complet est aussi dans cluster/RUNBOOK.md des archives.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>Inutile</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9287,6 +9640,103 @@ avant&#xa0;: %2</translation>
             <numerusform>modification de %n nœud</numerusform>
             <numerusform>modification de %n nœuds</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Vérification des nœuds</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>Les nœuds n’ont pas pu être vérifiés</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>Comparez les clés d’hôte et approuvez-les</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>%n nœud est injoignable</numerusform>
+            <numerusform>%n nœuds sont injoignables</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>Vérification de %n nœud</numerusform>
+            <numerusform>Vérification de %n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>Vérifie les prérequis et les connexions de chaque nœud. Rien n’est modifié.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>&amp;Revérifier</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>%n clé d’hôte inconnue</numerusform>
+            <numerusform>%n clés d’hôte inconnues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>Comparez les empreintes du tableau avec celles des hôtes.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>Fai&amp;re confiance</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>Ign&amp;orer ces nœuds</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n nœud a des problèmes</numerusform>
+            <numerusform>%n nœuds ont des problèmes</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>Sélectionnez un nœud et appuyez sur Entrée pour les détails.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nœud est prêt</numerusform>
+            <numerusform>%n nœuds sont prêts</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>Les serveurs démarrent groupe par groupe, chacun quand le précédent est réuni.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>Cela prend environ %n minute.</numerusform>
+            <numerusform>Cela prend environ %n minutes.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>Vérifiez les nœuds pour continuer</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>Les nœuds ne sont pas vérifiés</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>&amp;Vérifier les nœuds</translation>
     </message>
 </context>
 <context>
@@ -9483,53 +9933,120 @@ avant&#xa0;: %2</translation>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>Si cet ordinateur connaît les noms (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>Ce que montre la page</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Avancé</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>Choisissez un pack du produit</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>Pack d’une autre version</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Version du pack inconnue</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Pack non pris en charge</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Pack illisible</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Pack introuvable</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>Lecture du pack du produit</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>Choisissez un pack de la version prévue</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Choisissez la version du pack</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Choisissez un pack pris en charge</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Choisissez un autre pack</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>Le pack du produit tel que téléchargé, dans la version des nœuds.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>Le zip ou le dossier de WSO2</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>Pac&amp;k du produit</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>Choisir un &amp;zip...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>Choisir un dossier...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>Utiliser l’exemple</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>Pour essayer DAS Setup sans pack du produit, utilisez le pack d’exemple.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>Choisir le pack du produit</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Fichiers zip (*.zip);;Tous les fichiers (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>Choisir le dossier du pack du produit</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>Le pack d’exemple n’a pas été écrit</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>choix du pack du produit</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>Reconnu</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>un dossier décompressé</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>un zip de %1</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>, kernel %1, analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>Contenu</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>Pilote MySQL</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>absent du pack, se choisit à la page Bases de données</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>Bibliothèques client SVN</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>absent du pack, se choisit à la page Synchroniseur de déploiement</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>Reconnu d’après</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>Fichiers modifiés par nœud</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>jusqu’à %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 ne peut pas servir de pack du produit</translation>
@@ -9551,30 +10068,6 @@ avant&#xa0;: %2</translation>
         <translation>Reconnu d’après bin/version.txt. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>Les événements vont dans HBase ou MySQL, les fichiers d’index dans HDFS.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>Les événements sont stockés dans HBase ou MySQL. Les fichiers d’index restent sur les indexeurs.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>Le traitement des événements est en mode HA sur les récepteurs. Ses ports 11224 et 10005 suivent le décalage de ports.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>Le traitement des événements est en mode HA sur les récepteurs. Dans cette version, ses trois ports ne suivent pas le décalage de ports.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>Les tâches planifiées attendent leurs serveurs de tâches&#xa0;: les nœuds d’un même rôle démarrent ensemble.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 et 8 demandent une étape de plus, décrite dans le runbook.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>Quelle est la version de ce pack&#xa0;?</translation>
     </message>
@@ -9582,17 +10075,9 @@ avant&#xa0;: %2</translation>
         <source>Its files match several versions.</source>
         <translation>Ses fichiers correspondent à plusieurs versions.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>ses autres fichiers&#xa0;; bin/version.txt n’indique pas la version</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1, profil analytique</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>Lecture de %1</translation>
@@ -9612,14 +10097,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Utiliser %1</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>Ce que cette version apporte</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>Packs pris en charge</translation>
     </message>
 </context>
 <context>
@@ -9942,123 +10419,8 @@ avant&#xa0;: %2</translation>
         <translation>La version installée sur les nœuds.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>ou</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>Lire dans le pac&amp;k...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>choix du produit</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>Produit</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>Le zip ou le dossier de WSO2.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>Pack d’une autre version</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Pack non pris en charge</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Pack illisible</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Pack introuvable</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>Lecture du pack du produit</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>Choisissez un pack de la version prévue</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Choisissez un pack pris en charge</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Choisissez un autre pack</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Indiquez le zip du pack tel que téléchargé, ou le dossier où il a été décompressé. Il est seulement lu, jamais modifié. bin/version.txt indique de quel produit il s’agit, ce qui détermine les fichiers que les archives modifient. Un pack déjà démarré contient des données de cette exécution, comme un identifiant de nœud que tous les nœuds partageraient. Sans pack, vous pouvez planifier pour une version&#xa0;; les archives exigent le pack.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>Pac&amp;k du produit</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>Choisissez un zip ou un dossier décompressé, ou déposez-le sur cette page.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>Choisir un &amp;zip...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>Choisir un &amp;dossier...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>Utiliser le pack d’&amp;exemple</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>Choisir le pack du produit</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Fichiers zip (*.zip);;Tous les fichiers (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>Choisir le dossier du pack du produit</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>Le pack d’exemple n’a pas été écrit</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>choix du pack du produit</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>Reconnu</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>Le pack du produit tel que téléchargé, dans la version des nœuds.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>Version du pack inconnue</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Choisissez la version du pack</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>Pour essayer DAS Setup sans pack du produit, utilisez le pack d’exemple.</translation>
     </message>
 </context>
 <context>
@@ -10139,75 +10501,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n conseil</numerusform>
-            <numerusform>%n conseils</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>aucun problème</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>Résultats de l’importation</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>T&amp;out copier</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Fermer</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>Afficher la &amp;topologie</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n nœud importé</numerusform>
-            <numerusform>%n nœuds importés</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Vérifiez le plan, puis enregistrez-le.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup ne gère pas ces réglages et ne les modifie jamais.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>Réglage</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Valeur</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>Où</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Fichier</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>Non géré (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>Repris (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10265,88 +10558,22 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>Vérification des nœuds</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>Les nœuds n’ont pas pu être vérifiés</translation>
+        <source>Changes in the file</source>
+        <translation>Différence du fichier</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Comparez les clés d’hôte et approuvez-les</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n nœud est injoignable</numerusform>
-            <numerusform>%n nœuds sont injoignables</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>Vérification de %n nœud</numerusform>
-            <numerusform>Vérification de %n nœuds</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>Fichiers</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Vérifie les prérequis et les connexions de chaque nœud. Rien n’est modifié.</translation>
+        <source>%1: %2</source>
+        <translation>%1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>&amp;Revérifier</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n clé d’hôte inconnue</numerusform>
-            <numerusform>%n clés d’hôte inconnues</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Comparez les empreintes du tableau avec celles des hôtes.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>Fai&amp;re confiance</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>Ign&amp;orer ces nœuds</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nœud a des problèmes</numerusform>
-            <numerusform>%n nœuds ont des problèmes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Sélectionnez un nœud et appuyez sur Entrée pour les détails.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nœud est prêt</numerusform>
-            <numerusform>%n nœuds sont prêts</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Les serveurs démarrent groupe par groupe, chacun quand le précédent est réuni.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Cela prend environ %n minute.</numerusform>
-            <numerusform>Cela prend environ %n minutes.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Ce fichier n’est pas du texte&#xa0;: il est remplacé en entier.</translation>
     </message>
 </context>
 <context>
@@ -10677,22 +10904,70 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>DAS Setup s’est fermé pendant un déploiement</translation>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>L’étape en cours se termine d’elle-même, ce qui peut prendre quelques minutes. Déployez ensuite à nouveau pour reprendre.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>Copier tout le runbook</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>&amp;Ouvrir %1</translation>
+        <source>&amp;Print...</source>
+        <translation>&amp;Imprimer...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>Plus &amp;tard</translation>
+        <source>&amp;Save as...</source>
+        <translation>&amp;Enregistrer sous...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>Ajoutez des nœuds pour voir leurs commandes de démarrage.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>Choisissez un produit pour voir les commandes de démarrage.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>Ajouter des &amp;nœuds</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>Choisir le pro&amp;duit</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>Enregistrer le runbook</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>Le runbook n’a pas été enregistré</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>Les étapes pour installer et démarrer le cluster.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>Copier le &amp;runbook</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>Fait&#xa0;: %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>Voici les commandes du runbook, dans leur ordre, avec les valeurs de ce plan. DAS Setup n’en exécute aucune. Copiez-en une, exécutez-la sur le nœud indiqué à côté, et continuez quand elle est terminée. L’ordre compte&#xa0;: les tables et Hadoop viennent avant le premier nœud, et les nœuds d’un même rôle démarrent ensemble. Ce qui est coché le reste avec le plan. Le texte complet est aussi dans cluster/RUNBOOK.md des archives.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Inutile</translation>
     </message>
 </context>
 <context>
@@ -11052,16 +11327,12 @@ avant&#xa0;: %2</translation>
         <translation>Ou partir d’un plan ou d’un cluster existant</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>Choisir le pack du produit</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Fichiers zip (*.zip);;Tous les fichiers (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 ne prend pas en charge ce modèle de déploiement.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Indiquez le zip du pack tel que téléchargé, ou le dossier où il a été décompressé. Il est seulement lu, jamais modifié. bin/version.txt indique de quel produit il s’agit, ce qui détermine les fichiers que les archives modifient. Un pack déjà démarré contient des données de cette exécution, comme un identifiant de nœud que tous les nœuds partageraient. Sans pack, vous pouvez planifier pour une version&#xa0;; les archives exigent le pack.</translation>
     </message>
 </context>
 <context>
@@ -11364,25 +11635,6 @@ Déposez le journal sur la ligne de son nœud.</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Différence du fichier</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Fichiers</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Ce fichier n’est pas du texte&#xa0;: il est remplacé en entier.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11414,163 +11666,9 @@ Déposez le journal sur la ligne de son nœud.</translation>
             <numerusform>Corrigez %n erreurs pour continuer</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>en attente</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>en cours</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>terminé</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>ignoré</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>État</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Fichiers</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>Déployer</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Déployez sur les nœuds, ou créez des fichiers que quelqu’un d’autre déploiera.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 sur %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, aujourd’hui %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Échec</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>Non déployé</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>Déploiement en cours</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>Saisissez le mot de passe de %1</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>Saisissez les mots de passe de %1</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Sur cet ordinateur, DAS Setup modifie directement les dossiers d’installation et garde une sauvegarde. Tous les nœuds changent, ou aucun. L’archive d’un nœud est un zip avec les fichiers modifiés, un script qui les déploie et un autre qui restaure les fichiers précédents. Le dossier cluster contient le runbook et le SQL. Les archives contiennent des mots de passe : vous seul pouvez les lire.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Mot de passe S&amp;ubversion</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>&amp;Afficher</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>&amp;Suivant</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fermer</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Corrigez %n erreur du plan</numerusform>
-            <numerusform>Corrigez %n erreurs du plan</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>Mot de passe &amp;%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Corrigez %n erreur du plan pour le déployer</numerusform>
-            <numerusform>Corrigez %n erreurs du plan pour le déployer</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>En play&amp;books pour Ansible</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>Par SSH, Ansible sur cet ordinateur configure tous les nœuds ou aucun, puis les démarre dans l’ordre. Il se connecte avec vos clés SSH. Vous pouvez arrêter et reprendre à tout moment.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Ce que montre la page</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Sauvegardes</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>À jour</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Sauvegardes (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>&amp;Ouvrir le dossier</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>Copier la &amp;liste</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Arrêter</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progression</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>Si vous arrêtez, rien de ce qui a été commencé ne reste.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
+        <source>Review pla&amp;n</source>
+        <translation>Pa&amp;sser en revue</translation>
     </message>
 </context>
 <context>

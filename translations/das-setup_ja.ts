@@ -474,18 +474,6 @@
         <translation>クラスタードメイン</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>MySQL ホスト</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>MySQL ポート</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>MySQL ユーザー</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL オプション</translation>
     </message>
@@ -516,10 +504,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>HDFS データフォルダー</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>デプロイ同期の Enabled</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -652,10 +636,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>動作しますが、ノードとともに失われます。</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>MySQL データベースを使ってください</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3815,10 +3795,6 @@
         <translation>データベースを削除して作り直し、-Dsetup を使わず手順書のとおりにスクリプトを実行してください</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL の接続数が足りません</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>max_connections を増やしてください。各ノードはデータベースごとに約 50 接続を開きます</translation>
     </message>
@@ -3839,28 +3815,12 @@
         <translation>作成してください。das-setup databases で SQL を表示できます</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL がアカウントを拒否しました。パスワードの誤り、許可されていない接続元、エントリのない Secure Vault エイリアスのいずれかです</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>das-setup probe でアカウントを試し、データソースと cipher-text.properties を比べてください</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>ノードから MySQL に接続できません</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>このノードで das-setup probe を実行し、アドレス、ポート、ファイアウォールを確認してください</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>MySQL ドライバーがありません</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>ドライバークラスに合う Connector/J の JAR をバンドルの README にあるフォルダーに置き、もう一度起動してください</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6762,6 +6722,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>そこに「%1」を設定してください</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1。%2 からダウンロードし、プランに入力してください</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>不足している jar を Maven でダウンロードして含めます</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>プレゼンテーション用にイベントの流れを 16:9 で描きます</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>各 ESB ノードで conf/synapse.properties のこの行を置き換え、ESB を再起動してください。</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>デプロイ同期の使用</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 はスタンドアロンサーバーです</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>クラスターにするには 2 つ目のノードを追加してください</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 はクォーラム専用です</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup はこのサーバーとメンバー一覧を変更しません。</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>データベースのホスト</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>データベースのポート</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>データベースのユーザー</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>ダウンロードのチェックサムが一致しません</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>Maven では入手できません</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>このコンピューターに Maven がインストールされていません</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven が失敗しました。原因を確認するコマンド: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>パブリッシャー</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>ストア</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>ダッシュボード利用者</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>データベースを分けるのは新しいクラスターの場合だけにしてください</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup は %1 データベースを管理しません</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>テーブルの作成とドライバーの追加は手動で行ってください</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>%1 だけが使用されます</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>ホストを 1 つ、または %1 を含む JDBC URL を入力してください</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 は自己署名証明書を拒否します</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>JDBC URL に encrypt=true または encrypt=false を追加してください</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 にクラスターのメンバーシップ設定がありません</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>プランは各ノードの設定を維持します。新しいノードは参加できません。</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>稼働中のノードから axis2.xml の clustering セクションをコピーしてください</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>このバージョンの Oracle にはテーブル名が長すぎます</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>データベースサーバーがアクセスを拒否しました。ユーザー、パスワード、ホストの誤り、または Secure Vault のエントリ不足です</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>バンドルの README に従ってドライバーの jar を追加し、サーバーを再起動してください</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>carbon.xml の KeyAlias を keytool -list と比較してください</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>パッシブノードの起動中であれば問題ありません</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>サーバーの証明書をクライアントの client-truststore.jks にインポートしてください</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Oracle のパラメーター PROCESSES を増やしてください</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>接続の一方が相手の証明書を信頼していません</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>データベース障害などにより Spark が停止しました</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>JDBC ドライバーがありません</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>ノードからデータベースサーバーに接続できません</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>データベースサーバーの接続数が多すぎます</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>carbon.xml の鍵エイリアスがキーストアにない可能性があります</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>サービス名または SID が Oracle サーバーに存在しません</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Oracle 12.2 以降を使用してください</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6854,6 +6990,95 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>新しいノードごとの名前、または連番になる名前。</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>クラスタードメイン(&amp;D)</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>クラスタードメインの変更</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>全ノードの axis2.xml にあるクラスターのドメインです。異なるドメインのノードは起動しますが、参加することはありません。</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>ノードは同じドメインのメンバーにだけ参加します。</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark マスター(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>Spark マスターの変更</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>アナライザーの spark-defaults.conf の carbon.spark.master.count です。Spark はこの数のアナライザーが動くまで待ちます。多すぎるといつまでも起動しません。</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>1 つが動作し、もう 1 つが引き継ぎます。マスターがアナライザーより多いと Spark は起動しません。</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>シンボリックリンク(&amp;L)</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>シンボリックリンクの変更</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>アナライザーの spark-defaults.conf の carbon.das.symbolic.link です。リンクがないか別の場所を指していると、Spark はサーバーのライブラリを見つけられません。すべてのインストールフォルダーのパスが同じなら空のままにします。</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>全ノードで同じパスで、それぞれ自分のインストールフォルダーを指します。</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>イベント処理の状態を永続化(&amp;E)</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>永続化の選択</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>レシーバーの event-processor.xml で永続化を設定します。サーバーは cep_persistence のファイルを削除しません。</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA モードのレシーバーは、再起動後にクエリを再開します。</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>パスワードを Secure Vault に保存(&amp;V)</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>Secure Vault の選択</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>設定ファイルにはパスワードの代わりにエイリアスが入ります。ノードで ciphertool.sh を実行するまで、サーバーはパスワードを読めません。</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>構成ファイル内のパスワードを暗号化します。起動のたびにキーストアのパスワードが必要です。</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>/ アナライザー %n 個</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7184,6 +7409,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>パック全体: パックの ZIP が必要です</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>ノードには %1 も必要です。</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7316,10 +7545,6 @@ before: %2</source>
         <translation>変更はまだ表示できません</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>「製品」へ移動</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>「データベース」へ移動</translation>
     </message>
@@ -7377,110 +7602,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>クラスターと Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>全ノードに共通の値です。</translation>
+        <source>Open dashboard</source>
+        <translation>ダッシュボードを開く</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>クラスタードメイン(&amp;D)</translation>
+        <source>Open console</source>
+        <translation>コンソールを開く</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>クラスタードメインの変更</translation>
+        <source>Copy settings for publishers</source>
+        <translation>パブリッシャー用の設定をコピー</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>ノードは同じドメインのメンバーにだけ参加します。</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark マスター(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Spark マスターの変更</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>1 つが動作し、もう 1 つが引き継ぎます。マスターがアナライザーより多いと Spark は起動しません。</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>シンボリックリンク(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>シンボリックリンクの変更</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>全ノードで同じパスで、それぞれ自分のインストールフォルダーを指します。</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>イベント処理の状態を永続化(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>永続化の選択</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA モードのレシーバーは、再起動後にクエリを再開します。</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>パスワードを Secure Vault に保存(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Secure Vault の選択</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>構成ファイル内のパスワードを暗号化します。起動のたびにキーストアのパスワードが必要です。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>Spark マスター %n 個</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>ドメインは全ノードの axis2.xml に入ります。別のドメインのノードは参加しないため、1 つのネットワークに 2 つのクラスターを置くには 2 つの名前が必要です。Spark マスターはアナライザーです。1 つが動作し、ほかは待機します。マスターがアナライザーより多いと Spark は起動しません。シンボリックリンクは全ノードで同じ 1 つのパスで、そのノードのインストールフォルダーを指します。Spark のエグゼキューターはその下の設定を読みます。HA モードのイベント処理は、DAS 3.1.0 以降ではクエリの状態をディスクに保存できます。Secure Vault を使うと、設定ファイルにパスワードが残りません。手順書のとおり、最初の起動前に各ノードの ciphertool.sh が、そのノードのキーストアでパスワードを暗号化します。</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>/ アナライザー %n 個</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>全ノードの axis2.xml にあるクラスターのドメインです。異なるドメインのノードは起動しますが、参加することはありません。</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>アナライザーの spark-defaults.conf の carbon.spark.master.count です。Spark はこの数のアナライザーが動くまで待ちます。多すぎるといつまでも起動しません。</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>アナライザーの spark-defaults.conf の carbon.das.symbolic.link です。リンクがないか別の場所を指していると、Spark はサーバーのライブラリを見つけられません。すべてのインストールフォルダーのパスが同じなら空のままにします。</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>レシーバーの event-processor.xml で永続化を設定します。サーバーは cep_persistence のファイルを削除しません。</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>設定ファイルにはパスワードの代わりにエイリアスが入ります。ノードで ciphertool.sh を実行するまで、サーバーはパスワードを読めません。</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>user-mgt.xml の AdminUser でサインインします。初期値は admin、パスワードは admin です。</translation>
     </message>
 </context>
 <context>
@@ -7641,6 +7778,12 @@ before: %2</source>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>%1 にテスト、所要時間 %2。%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>失敗した接続 %n 件</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7805,10 +7948,6 @@ before: %2</source>
         <translation>ドライバー JAR の選択</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>サーバーには何も変更を加えていません。</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Java アーカイブ (*.jar)</translation>
     </message>
@@ -7935,6 +8074,185 @@ before: %2</source>
         <translation>
             <numerusform>%n 個のデータベースを作成(&amp;C)...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>テストでは何も変更されません。</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>待機中</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>進行中</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>完了</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>スキップ</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>ファイル</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>デプロイ</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>ノードにデプロイするか、他の人がデプロイするためのファイルを作成します。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1、今日 %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失敗</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>未デプロイ</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>デプロイ中です</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>%1 のパスワードを入力してください</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>%1 のパスワードを入力してください</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>このコンピューターでは、DAS Setup がインストールフォルダーを直接変更し、バックアップを残します。すべてのノードが変わるか、まったく変わらないかのどちらかです。ノードバンドルは、変更されたファイル、それをデプロイするスクリプト、以前のファイルを復元するスクリプトを含む zip です。cluster フォルダーには手順書と SQL が入ります。バンドルにはパスワードが含まれるため、あなただけが読めます。</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Subversion パスワード(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>表示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>次へ(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>閉じる(&amp;C)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>プランのエラー %n 件を修正してください</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>&amp;%1 パスワード</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>デプロイするには、プランのエラー %n 件を修正してください</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>Ansible 用のプレイブックにする(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>SSH 経由では、このコンピューターの Ansible がすべてのノードを構成し (または何も変更せず)、順番に起動します。サインインには SSH 鍵を使います。いつでも停止と再開ができます。</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>ページの表示内容</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>バックアップ</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>バックアップ (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>フォルダーを開く(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>一覧をコピー(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>中止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>進行状況</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>中止すると、途中まで作られたものは残りません。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>デプロイ中に DAS Setup が終了しました</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>現在のステップは自動的に完了します (数分かかることがあります)。その後、もう一度デプロイすると再開します。</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>%1 を開く(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>後で(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8178,6 +8496,10 @@ before: %2</source>
         <source>R&amp;eport as PDF...</source>
         <translation>PDF レポート(&amp;E)...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>&amp;16:9 の PNG、プレゼンテーション用...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8354,37 +8676,6 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>解決済み: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>ほか %n 件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>問題 %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>このページの問題</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1、全 %2 回の最初</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>問題</translation>
     </message>
 </context>
 <context>
@@ -8818,6 +9109,131 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>ヒント %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>問題なし</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>インポートの結果</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>すべてコピー(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>トポロジーを表示(&amp;T)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n ノードをインポートしました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1。プランを確認してから保存してください。</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup はこれらの設定を管理せず、変更することもありません。</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>設定</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>場所</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>管理対象外 (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>取り込み済み (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>ほか %n 件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>問題 %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>このページの問題</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1、全 %2 回の最初</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>問題</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>これらの jar をダウンロードフォルダーに保存してください</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>ブラウザーで開く(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>キャンセル</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>jar のダウンロード</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>キャンセル (%1/%2 完了)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>jar をダウンロード</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9074,73 +9490,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>手順書</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>手順書全体をコピー</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>印刷(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>名前を付けて保存(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>ノードを追加すると、起動コマンドが表示されます。</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>製品を選ぶと起動コマンドが表示されます。</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>ノードを追加(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>製品を選択(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>手順書の保存</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>手順書を保存できませんでした</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>クラスターをインストールして起動する手順です。</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>手順書をコピー(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%2 件中 %1 件完了</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>手順書のコマンドを、このプランの値を入れて順番に並べたものです。DAS Setup はどれも実行しません。1 つずつコピーして横に示されたノードで実行し、終わったら次へ進んでください。順番は重要です。テーブルと Hadoop は最初のノードより先に準備し、同じ役割のノードは同時に起動します。付けたチェックはプランとともに残ります。全文はバンドルの cluster/RUNBOOK.md にもあります。</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>不要</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9233,6 +9582,97 @@ before: %2</source>
         <translation>
             <numerusform>%n ノードの変更</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>ノードを確認しています</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>ノードを確認できませんでした</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>ホスト鍵を照合して信頼してください</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>%n ノードに接続できません</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>%n ノードを確認しています</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>各ノードの要件と接続を確認します。何も変更しません。</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>再確認(&amp;L)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>不明なホスト鍵 %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>表のフィンガープリントをホストのものと照合してください。</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>信頼する(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>これらのノードをスキップ(&amp;O)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n ノードに問題があります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>ノードを選択して Enter を押すと詳細が表示されます。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n ノードの準備ができました</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>サーバーはグループごとに、前のグループが参加してから起動します。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>約 %n 分かかります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>続行するにはノードを確認してください</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>ノードは未確認です</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>ノードを確認(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -9428,53 +9868,120 @@ before: %2</source>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>このコンピューターで名前を解決できるか (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>ページの表示内容</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>詳細設定</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>製品パックを選択してください</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>別バージョンのパック</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>パックのバージョンが不明</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>未対応のパック</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>パックを読み取れません</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>パックがありません</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>製品パックを読み取り中</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>計画したバージョンのパックを選択してください</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>パックのバージョンを選択してください</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>対応しているパックを選択してください</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>別のパックを選択してください</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>ダウンロードしたままの製品パックです。ノードで動くバージョンのものを使います。</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>WSO2 の zip またはフォルダー</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>製品パック(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>zip を選択(&amp;Z)...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>フォルダーを選択...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>サンプルを使用</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>製品パックなしで DAS Setup を試すには、サンプルパックを使ってください。</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>製品パックの選択</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Zip ファイル (*.zip);;すべてのファイル (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>製品パックのフォルダーの選択</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>サンプルパックを書き込めませんでした</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>製品パックの選択</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>認識済み</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>展開済みフォルダー</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>zip (%1)</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>、カーネル %1、analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>内容</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>MySQL ドライバー</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>パックに含まれないため「データベース」で選択</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>SVN クライアントライブラリ</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>パックに含まれないため「デプロイ同期」で選択</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>判別の根拠</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>ノードごとの変更ファイル</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>最大 %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 は製品パックとして使えません</translation>
@@ -9496,30 +10003,6 @@ before: %2</source>
         <translation>bin/version.txt で判別しました。%1。</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>イベントは HBase または MySQL に、索引ファイルは HDFS に入ります。</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>イベントは HBase または MySQL に保存されます。インデックスファイルはインデクサーに残ります。</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>イベント処理はレシーバーで HA モードで動きます。そのポート 11224 と 10005 はポートオフセットに従います。</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>イベント処理はレシーバーで HA モードで動きます。このバージョンでは、その 3 つのポートはポートオフセットに従いません。</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>スケジュールタスクはタスクサーバーがそろうのを待つため、同じ役割のノードは一緒に起動します。</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 と 8 では追加の手順が必要です。手順書を参照してください。</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>このパックはどのバージョンですか?</translation>
     </message>
@@ -9527,17 +10010,9 @@ before: %2</source>
         <source>Its files match several versions.</source>
         <translation>ファイルが複数のバージョンに一致します。</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>ほかのファイル。bin/version.txt にはバージョンの記載がありません</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1、analytics プロファイル</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>%1 を読み取り中</translation>
@@ -9557,14 +10032,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 を使う(&amp;U)</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>このバージョンの特徴</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>対応パック</translation>
     </message>
 </context>
 <context>
@@ -9884,123 +10351,8 @@ before: %2</source>
         <translation>ノードのバージョンです。</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>または</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>パックから読み取り(&amp;P)...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>製品の選択</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>製品</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>WSO2 の zip またはフォルダーです。</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>別バージョンのパック</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>未対応のパック</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>パックを読み取れません</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>パックがありません</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>製品パックを読み取り中</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>計画したバージョンのパックを選択してください</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>対応しているパックを選択してください</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>別のパックを選択してください</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>ダウンロードしたままのパックの zip か、それを展開したフォルダーを入力してください。読み取るだけで、変更することはありません。製品は bin/version.txt で判別し、それによってバンドルで変えるファイルが決まります。起動したことのあるパックには、全ノードで同じになってしまうノード ID など、そのときのデータが残っています。パックがなくてもバージョンを選んでプランを作れますが、バンドルにはパックが必要です。</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>製品パック(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>zip または展開したフォルダーを選ぶか、このページにドロップします。</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>zip を選択(&amp;Z)...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>フォルダーを選択(&amp;F)...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>サンプルパックを使う(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>製品パックの選択</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip ファイル (*.zip);;すべてのファイル (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>製品パックのフォルダーの選択</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>サンプルパックを書き込めませんでした</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>製品パックの選択</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>認識済み</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>ダウンロードしたままの製品パックです。ノードで動くバージョンのものを使います。</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>パックのバージョンが不明</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>パックのバージョンを選択してください</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>製品パックなしで DAS Setup を試すには、サンプルパックを使ってください。</translation>
     </message>
 </context>
 <context>
@@ -10080,73 +10432,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>ヒント %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>問題なし</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>インポートの結果</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>すべてコピー(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>閉じる</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>トポロジーを表示(&amp;T)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n ノードをインポートしました</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1。プランを確認してから保存してください。</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup はこれらの設定を管理せず、変更することもありません。</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>設定</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>値</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>場所</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>ファイル</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>管理対象外 (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>取り込み済み (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10204,82 +10489,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>ノードを確認しています</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>ノードを確認できませんでした</translation>
+        <source>Changes in the file</source>
+        <translation>ファイルの差分</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>ホスト鍵を照合して信頼してください</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n ノードに接続できません</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>%n ノードを確認しています</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>ファイル</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>各ノードの要件と接続を確認します。何も変更しません。</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>再確認(&amp;L)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>不明なホスト鍵 %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>表のフィンガープリントをホストのものと照合してください。</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>信頼する(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>これらのノードをスキップ(&amp;O)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n ノードに問題があります</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>ノードを選択して Enter を押すと詳細が表示されます。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n ノードの準備ができました</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>サーバーはグループごとに、前のグループが参加してから起動します。</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>約 %n 分かかります。</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>このファイルはテキストではないため、全体を置き換えます。</translation>
     </message>
 </context>
 <context>
@@ -10599,22 +10824,70 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>デプロイ中に DAS Setup が終了しました</translation>
+        <source>Runbook</source>
+        <translation>手順書</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>現在のステップは自動的に完了します (数分かかることがあります)。その後、もう一度デプロイすると再開します。</translation>
+        <source>Copy the whole runbook</source>
+        <translation>手順書全体をコピー</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>%1 を開く(&amp;O)</translation>
+        <source>&amp;Print...</source>
+        <translation>印刷(&amp;P)...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>後で(&amp;L)</translation>
+        <source>&amp;Save as...</source>
+        <translation>名前を付けて保存(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>ノードを追加すると、起動コマンドが表示されます。</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>製品を選ぶと起動コマンドが表示されます。</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>ノードを追加(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>製品を選択(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>手順書の保存</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>手順書を保存できませんでした</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>クラスターをインストールして起動する手順です。</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>手順書をコピー(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%2 件中 %1 件完了</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>手順書のコマンドを、このプランの値を入れて順番に並べたものです。DAS Setup はどれも実行しません。1 つずつコピーして横に示されたノードで実行し、終わったら次へ進んでください。順番は重要です。テーブルと Hadoop は最初のノードより先に準備し、同じ役割のノードは同時に起動します。付けたチェックはプランとともに残ります。全文はバンドルの cluster/RUNBOOK.md にもあります。</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>不要</translation>
     </message>
 </context>
 <context>
@@ -10973,16 +11246,12 @@ before: %2</source>
         <translation>または既存のプランかクラスターから始める</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>製品パックの選択</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip ファイル (*.zip);;すべてのファイル (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 はこのデプロイパターンに対応していません。</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>ダウンロードしたままのパックの zip か、それを展開したフォルダーを入力してください。読み取るだけで、変更することはありません。製品は bin/version.txt で判別し、それによってバンドルで変えるファイルが決まります。起動したことのあるパックには、全ノードで同じになってしまうノード ID など、そのときのデータが残っています。パックがなくてもバージョンを選んでプランを作れますが、バンドルにはパックが必要です。</translation>
     </message>
 </context>
 <context>
@@ -11280,25 +11549,6 @@ Drop the log on the row of its node.</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>ファイルの差分</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ファイル</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>このファイルはテキストではないため、全体を置き換えます。</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11329,161 +11579,9 @@ Drop the log on the row of its node.</source>
             <numerusform>続行するには、エラー %n 件を修正してください</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>待機中</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>進行中</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>完了</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>スキップ</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状態</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ファイル</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>デプロイ</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>ノードにデプロイするか、他の人がデプロイするためのファイルを作成します。</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1、今日 %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>失敗</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>未デプロイ</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>デプロイ中です</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>%1 のパスワードを入力してください</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>%1 のパスワードを入力してください</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>このコンピューターでは、DAS Setup がインストールフォルダーを直接変更し、バックアップを残します。すべてのノードが変わるか、まったく変わらないかのどちらかです。ノードバンドルは、変更されたファイル、それをデプロイするスクリプト、以前のファイルを復元するスクリプトを含む zip です。cluster フォルダーには手順書と SQL が入ります。バンドルにはパスワードが含まれるため、あなただけが読めます。</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Subversion パスワード(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>表示(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>次へ(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>閉じる(&amp;C)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>プランのエラー %n 件を修正してください</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1 パスワード</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>デプロイするには、プランのエラー %n 件を修正してください</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Ansible 用のプレイブックにする(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>SSH 経由では、このコンピューターの Ansible がすべてのノードを構成し (または何も変更せず)、順番に起動します。サインインには SSH 鍵を使います。いつでも停止と再開ができます。</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>ページの表示内容</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>バックアップ</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>バックアップ (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>フォルダーを開く(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>一覧をコピー(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>中止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>進行状況</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>中止すると、途中まで作られたものは残りません。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>キャンセル</translation>
+        <source>Review pla&amp;n</source>
+        <translation>プランを確認(&amp;N)</translation>
     </message>
 </context>
 <context>

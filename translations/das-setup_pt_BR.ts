@@ -475,18 +475,6 @@
         <translation>o domínio do cluster</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>o host do MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>a porta do MySQL</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>o usuário do MySQL</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>as opções da URL</translation>
     </message>
@@ -517,10 +505,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>a pasta de dados do HDFS</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>Enabled do sincronizador de implantação</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -653,10 +637,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>Funciona, mas se perde junto com o nó.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>Use um banco de dados MySQL</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3816,10 +3796,6 @@
         <translation>Exclua o banco de dados, crie-o novamente e execute o script como diz o runbook, sem -Dsetup</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>O MySQL não tem mais conexões disponíveis</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>Aumente max_connections: cada nó abre cerca de 50 para cada banco de dados</translation>
     </message>
@@ -3840,28 +3816,12 @@
         <translation>Crie-o: das-setup databases mostra o SQL</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>O MySQL recusa a conta: senha errada, host não permitido ou um alias do Secure Vault sem a sua entrada</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>Teste a conta com das-setup probe; compare a fonte de dados com cipher-text.properties</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>Não é possível alcançar o MySQL a partir do nó</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>Verifique o endereço, a porta e o firewall com das-setup probe, executado neste nó</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>Falta o driver do MySQL</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>Coloque o jar do Connector/J adequado à classe do driver na pasta indicada no README do bundle e inicie novamente</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6767,6 +6727,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>Defina &quot;%1&quot; ali</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. Baixe-o de %2 e informe-o no plano</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>Baixa com o Maven os jars que faltam e os inclui</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>Desenha o fluxo de eventos em 16:9, para uma apresentação</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>Em cada nó do ESB, substitua esta linha em conf/synapse.properties. Depois reinicie o ESB.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>o uso do sincronizador de implantação</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 é um servidor autônomo</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>Para criar um cluster, adicione um segundo nó</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 só conta para o quórum</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>O DAS Setup não altera este servidor nem as listas de membros.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>o host do banco de dados</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>a porta do banco de dados</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>o usuário do banco de dados</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>O download tem uma soma de verificação incorreta</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>Indisponível pelo Maven</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>O Maven não está instalado neste computador</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>O Maven falhou. Para ver o motivo, execute: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>Publicadores</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>Armazenamentos</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>Usuários de painéis</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>Use bancos de dados separados apenas em um cluster novo</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>O DAS Setup não gerencia bancos de dados %1</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>Crie as tabelas e adicione o driver manualmente</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>Somente %1 seria usado</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>Informe um único host ou uma URL JDBC com %1</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 rejeita certificados autoassinados</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>Adicione encrypt=true ou encrypt=false à URL JDBC</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 não tem as configurações de associação do cluster</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>O plano mantém as de cada nó. Um nó novo não entraria no cluster.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>Copie a seção clustering do axis2.xml de um nó em execução</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>Um nome de tabela é longo demais para esta versão do Oracle</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>Acesso negado pelo servidor de banco de dados: usuário, senha ou host errados, ou falta uma entrada do Secure Vault</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>Adicione o jar do driver conforme o README do pacote e reinicie o servidor</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>Compare KeyAlias no carbon.xml com keytool -list</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>Inofensivo enquanto o nó passivo inicia</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>Importe o certificado do servidor no client-truststore.jks do cliente</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Aumente o parâmetro PROCESSES do Oracle</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>Um lado de uma conexão não confia no certificado do outro</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>O Spark parou, por exemplo após uma queda do banco de dados</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>Falta o driver JDBC</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>Não é possível alcançar o servidor de banco de dados a partir do nó</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>O servidor de banco de dados tem conexões demais</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>O alias de chave do carbon.xml pode estar faltando no keystore</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>O nome do serviço ou SID não existe no servidor Oracle</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Use o Oracle 12.2 ou posterior</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6860,6 +6996,96 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Um nome para cada novo nó ou um nome com numeração crescente.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;Domínio do cluster</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>alteração do domínio do cluster</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>O domínio do cluster no axis2.xml de cada nó. Um nó com outro domínio inicia, mas nunca se une ao cluster.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Os nós só se unem a membros do mesmo domínio.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;Masters do Spark</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>alteração dos masters do Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count no spark-defaults.conf dos analisadores. O Spark espera até que esse número de analisadores esteja em execução: com um número alto demais, nunca inicia.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>Um trabalha, o outro assume. Mais masters que analisadores impediriam o Spark de iniciar.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>&amp;Link simbólico</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>alteração do link simbólico</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link no spark-defaults.conf dos analisadores. Onde o link falta ou leva a outro lugar, o Spark não encontra as bibliotecas do servidor. Deixe vazio se todos os diretórios de instalação têm o mesmo caminho.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>O mesmo caminho em todos os nós, cada um apontando para seu próprio diretório de instalação.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>Persistir o estado do pro&amp;cessamento de eventos</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>escolha da persistência</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Define a persistência em event-processor.xml dos receptores. O servidor nunca apaga seus arquivos em cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>No modo HA, os receptores retomam suas consultas após um reinício.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Manter senhas no S&amp;ecure Vault</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>escolha do Secure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>Os arquivos de configuração recebem aliases em vez de senhas. Até que ciphertool.sh seja executado em um nó, o servidor dele não consegue lê-las.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Criptografa as senhas nos arquivos de configuração. Cada início exige a senha da keystore.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>de %n analisador</numerusform>
+            <numerusform>de %n analisadores</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7201,6 +7427,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>Pacotes completos: precisa do ZIP do pacote</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>Os nós também precisam de %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7335,10 +7565,6 @@ antes: %2</translation>
         <translation>As alterações ainda não podem ser mostradas</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>Ir para Produto</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>Ir para Bancos de dados</translation>
     </message>
@@ -7396,112 +7622,22 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>Cluster e Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>Valores que todos os nós compartilham.</translation>
+        <source>Open dashboard</source>
+        <translation>Abrir painel</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;Domínio do cluster</translation>
+        <source>Open console</source>
+        <translation>Abrir console</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>alteração do domínio do cluster</translation>
+        <source>Copy settings for publishers</source>
+        <translation>Copiar configurações para publicadores</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Os nós só se unem a membros do mesmo domínio.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;Masters do Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>alteração dos masters do Spark</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Um trabalha, o outro assume. Mais masters que analisadores impediriam o Spark de iniciar.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>&amp;Link simbólico</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>alteração do link simbólico</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>O mesmo caminho em todos os nós, cada um apontando para seu próprio diretório de instalação.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>Persistir o estado do pro&amp;cessamento de eventos</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>escolha da persistência</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>No modo HA, os receptores retomam suas consultas após um reinício.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Manter senhas no S&amp;ecure Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>escolha do Secure Vault</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Criptografa as senhas nos arquivos de configuração. Cada início exige a senha da keystore.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n master do Spark</numerusform>
-            <numerusform>%n masters do Spark</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>O domínio vai para o axis2.xml de cada nó. Nós de outro domínio não se unem; por isso, dois clusters em uma rede precisam de dois nomes. Os masters do Spark são analisadores: um trabalha, os outros esperam. Com mais masters que analisadores, o Spark não inicia. O link simbólico é um só caminho, igual em todos os nós, que leva ao diretório de instalação de cada nó: os executores do Spark leem a configuração abaixo dele. O processamento de eventos em modo HA pode manter em disco o estado de suas consultas, a partir do DAS 3.1.0. Com o Secure Vault, as senhas saem dos arquivos de configuração: antes da primeira inicialização, ciphertool.sh as criptografa em cada nó com a keystore dele, como diz o runbook.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>de %n analisador</numerusform>
-            <numerusform>de %n analisadores</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>O domínio do cluster no axis2.xml de cada nó. Um nó com outro domínio inicia, mas nunca se une ao cluster.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count no spark-defaults.conf dos analisadores. O Spark espera até que esse número de analisadores esteja em execução: com um número alto demais, nunca inicia.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link no spark-defaults.conf dos analisadores. Onde o link falta ou leva a outro lugar, o Spark não encontra as bibliotecas do servidor. Deixe vazio se todos os diretórios de instalação têm o mesmo caminho.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Define a persistência em event-processor.xml dos receptores. O servidor nunca apaga seus arquivos em cep_persistence.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Os arquivos de configuração recebem aliases em vez de senhas. Até que ciphertool.sh seja executado em um nó, o servidor dele não consegue lê-las.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Entre como o AdminUser do user-mgt.xml: originalmente admin, com a senha admin.</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7800,13 @@ antes: %2</translation>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>Testado (%1) em %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n conexão falhou</numerusform>
+            <numerusform>%n conexões falharam</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7829,10 +7972,6 @@ antes: %2</translation>
         <translation>Escolher o jar do driver</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>Nada foi alterado no servidor.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Arquivos Java (*.jar)</translation>
     </message>
@@ -7963,6 +8102,187 @@ antes: %2</translation>
             <numerusform>&amp;Criar %n banco de dados...</numerusform>
             <numerusform>&amp;Criar %n bancos de dados...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>O teste não altera nada.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>aguardando</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>em andamento</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>concluído</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>ignorado</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Arquivos</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>Implantar</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>Implante nos nós, ou crie arquivos para outra pessoa implantar.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1, hoje %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>Falhou</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>Não implantado</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>Implantação em andamento</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>Digite a senha de %1</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>Digite as senhas de %1</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>Neste computador, o DAS Setup altera os diretórios de instalação diretamente e mantém um backup. Todos os nós mudam, ou nenhum. Um bundle de nó é um zip com os arquivos alterados, um script que os implanta e outro que restaura os anteriores. A pasta cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Senha do S&amp;ubversion</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>Mos&amp;trar</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>A&amp;vançar</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>&amp;Fechar</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>Corrija %n erro no plano</numerusform>
+            <numerusform>Corrija %n erros no plano</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>Senha do &amp;%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>Corrija %n erro no plano para implantá-lo</numerusform>
+            <numerusform>Corrija %n erros no plano para implantá-lo</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>Como playbooks para o &amp;Ansible</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>Por SSH, o Ansible neste computador configura todos os nós ou nenhum e depois os inicia em ordem. Ele entra com suas chaves SSH. Você pode parar e retomar a qualquer momento.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>O que a página mostra</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>Atualizado</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>Backups (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>Abrir pa&amp;sta</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>Cop&amp;iar lista</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Parar</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Progresso</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>Se você parar, nada do que foi iniciado permanece.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>O DAS Setup fechou durante uma implantação</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>A etapa atual termina sozinha, o que pode levar alguns minutos. Depois implante de novo para retomar.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>&amp;Abrir %1</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>&amp;Depois</translation>
     </message>
 </context>
 <context>
@@ -8206,6 +8526,10 @@ antes: %2</translation>
         <source>R&amp;eport as PDF...</source>
         <translation>Re&amp;latório em PDF...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>PNG em &amp;16:9, para uma apresentação...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8383,39 +8707,6 @@ antes: %2</translation>
     <message>
         <source>Solved: %1</source>
         <translation>Resolvido: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>mais %n</numerusform>
-            <numerusform>mais %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n problema</numerusform>
-            <numerusform>%n problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>Problemas nesta página</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, a primeira de %2</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>Problemas</translation>
     </message>
 </context>
 <context>
@@ -8861,6 +9152,135 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n dica</numerusform>
+            <numerusform>%n dicas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>nenhum problema</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>Resultados da importação</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>Cop&amp;iar tudo</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fechar</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>Mostrar &amp;topologia</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n nó importado</numerusform>
+            <numerusform>%n nós importados</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. Verifique o plano e salve-o.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>O DAS Setup não gerencia estas configurações e nunca as altera.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Configuração</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>Onde</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Arquivo</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>Não gerenciado (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>Passa para o plano (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>mais %n</numerusform>
+            <numerusform>mais %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n problema</numerusform>
+            <numerusform>%n problemas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>Problemas nesta página</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, a primeira de %2</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>Problemas</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>Salve estes jars na sua pasta Downloads</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>&amp;Abrir no navegador</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>download dos jars</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>Cancelar (%1 de %2)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>Baixar jars</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9122,73 +9542,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>Copiar o runbook inteiro</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>&amp;Imprimir...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>&amp;Salvar como...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>Adicione nós para ver seus comandos de início.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>Escolha um produto para ver os comandos de início.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>Adicionar &amp;nós</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>Escolher o &amp;produto</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>Salvar o runbook</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>O runbook não foi salvo</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>Etapas para instalar e iniciar o cluster.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>Copiar run&amp;book</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%1 de %2 feitos</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>Estes são os comandos do runbook, em sua ordem, com os valores deste plano. O DAS Setup não executa nenhum deles. Copie um, execute-o no nó indicado ao lado e continue quando ele terminar. A ordem importa: as tabelas e o Hadoop vêm antes do primeiro nó, e os nós de um mesmo papel iniciam juntos. O que for marcado fica marcado com o plano. O texto inteiro também está em cluster/RUNBOOK.md dos bundles.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>Não necessário</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9287,6 +9640,103 @@ antes: %2</translation>
             <numerusform>alteração de %n nó</numerusform>
             <numerusform>alteração de %n nós</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>Verificando os nós</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>Não foi possível verificar os nós</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>Compare as chaves de host e confie nelas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>%n nó não pode ser alcançado</numerusform>
+            <numerusform>%n nós não podem ser alcançados</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>Verificando %n nó</numerusform>
+            <numerusform>Verificando %n nós</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>Verifica os requisitos e as conexões de cada nó. Nada é alterado.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>Verificar &amp;de novo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>%n chave de host desconhecida</numerusform>
+            <numerusform>%n chaves de host desconhecidas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>Compare as impressões digitais da tabela com as dos hosts.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>Conf&amp;iar neles</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>Ignorar e&amp;sses nós</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n nó tem problemas</numerusform>
+            <numerusform>%n nós têm problemas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>Selecione um nó e pressione Enter para ver os detalhes.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n nó está pronto</numerusform>
+            <numerusform>%n nós estão prontos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>Os servidores iniciam grupo a grupo, cada um quando o anterior tiver entrado.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>Isso leva cerca de %n minuto.</numerusform>
+            <numerusform>Isso leva cerca de %n minutos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>Verifique os nós para continuar</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>Os nós não foram verificados</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>Veri&amp;ficar nós</translation>
     </message>
 </context>
 <context>
@@ -9483,53 +9933,120 @@ antes: %2</translation>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>Se este computador conhece os nomes (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>O que a página mostra</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nós</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Avançado</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>Escolha um pacote do produto</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>Pacote de outra versão</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Versão do pacote desconhecida</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Pacote não compatível</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Pacote ilegível</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Pacote não encontrado</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>Lendo o pacote do produto</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>Escolha um pacote da versão planejada</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Escolha a versão do pacote</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Escolha um pacote compatível</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Escolha outro pacote</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>O pacote do produto como baixado, na versão que roda nos nós.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>O zip ou a pasta da WSO2</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>&amp;Pacote do produto</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>Escolher &amp;zip...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>Escolher pasta...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>Usar exemplo</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>Para experimentar o DAS Setup sem um pacote do produto, use o pacote de exemplo.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>Escolher o pacote do produto</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Arquivos zip (*.zip);;Todos os arquivos (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>Escolher a pasta do pacote do produto</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>O pacote de exemplo não foi gravado</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>escolha do pacote do produto</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>Reconhecido</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>uma pasta descompactada</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>um zip de %1</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>; kernel %1, analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>Conteúdo</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>Driver MySQL</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>não está no pacote; é escolhido em Bancos de dados</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>Bibliotecas do cliente SVN</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>não está no pacote; é escolhido em Sincronizador de implantação</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>Reconhecido por</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>Arquivos alterados por nó</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>até %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 não pode ser usado como pacote do produto</translation>
@@ -9551,30 +10068,6 @@ antes: %2</translation>
         <translation>Reconhecido por bin/version.txt. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>Os eventos vão para o HBase ou o MySQL; os arquivos de índice, para o HDFS.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>Os eventos são armazenados no HBase ou no MySQL. Os arquivos de índice ficam nos indexadores.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>O processamento de eventos roda em modo HA nos receptores. Suas portas 11224 e 10005 acompanham o offset de portas.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>O processamento de eventos roda em modo HA nos receptores. Nesta versão, suas três portas não acompanham o offset de portas.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>As tarefas agendadas esperam por seus servidores de tarefas: os nós de um mesmo papel iniciam juntos.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 e 8 precisam de uma etapa adicional, descrita no runbook.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>Qual é a versão deste pacote?</translation>
     </message>
@@ -9582,17 +10075,9 @@ antes: %2</translation>
         <source>Its files match several versions.</source>
         <translation>Seus arquivos correspondem a várias versões.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>seus outros arquivos; bin/version.txt não informa a versão</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1, perfil analytics</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>Lendo %1</translation>
@@ -9612,14 +10097,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>O que esta versão traz consigo</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>Pacotes compatíveis</translation>
     </message>
 </context>
 <context>
@@ -9942,123 +10419,8 @@ antes: %2</translation>
         <translation>A versão nos nós.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>ou</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>Le&amp;r do pacote...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>escolha do produto</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>Produto</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>O zip ou a pasta da WSO2.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>Pacote de outra versão</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Pacote não compatível</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Pacote ilegível</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Pacote não encontrado</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>Lendo o pacote do produto</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>Escolha um pacote da versão planejada</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Escolha um pacote compatível</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Escolha outro pacote</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>Informe o zip do pacote como foi baixado ou a pasta em que foi descompactado. Ele só é lido, nunca alterado. bin/version.txt diz qual é o produto, e isso define quais arquivos os bundles alteram. Um pacote que já foi iniciado contém dados dessa execução, como um id de nó que todos os nós compartilhariam. Sem um pacote, você pode planejar para uma versão; os bundles precisam do pacote.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>&amp;Pacote do produto</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>Escolha um zip ou uma pasta descompactada, ou solte-o nesta página.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>Escolher &amp;zip...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>Escolher pas&amp;ta...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>Usar o pacote de &amp;exemplo</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>Escolher o pacote do produto</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Arquivos zip (*.zip);;Todos os arquivos (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>Escolher a pasta do pacote do produto</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>O pacote de exemplo não foi gravado</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>escolha do pacote do produto</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>Reconhecido</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>O pacote do produto como baixado, na versão que roda nos nós.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>Versão do pacote desconhecida</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Escolha a versão do pacote</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>Para experimentar o DAS Setup sem um pacote do produto, use o pacote de exemplo.</translation>
     </message>
 </context>
 <context>
@@ -10139,75 +10501,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n dica</numerusform>
-            <numerusform>%n dicas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>nenhum problema</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>Resultados da importação</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>Cop&amp;iar tudo</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Fechar</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>Mostrar &amp;topologia</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n nó importado</numerusform>
-            <numerusform>%n nós importados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. Verifique o plano e salve-o.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>O DAS Setup não gerencia estas configurações e nunca as altera.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>Configuração</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>Valor</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>Onde</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>Arquivo</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>Não gerenciado (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>Passa para o plano (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10265,88 +10558,22 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>Verificando os nós</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>Não foi possível verificar os nós</translation>
+        <source>Changes in the file</source>
+        <translation>Diferença do arquivo</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>Compare as chaves de host e confie nelas</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n nó não pode ser alcançado</numerusform>
-            <numerusform>%n nós não podem ser alcançados</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>Verificando %n nó</numerusform>
-            <numerusform>Verificando %n nós</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>Arquivos</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>Verifica os requisitos e as conexões de cada nó. Nada é alterado.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>Verificar &amp;de novo</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n chave de host desconhecida</numerusform>
-            <numerusform>%n chaves de host desconhecidas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>Compare as impressões digitais da tabela com as dos hosts.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>Conf&amp;iar neles</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>Ignorar e&amp;sses nós</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n nó tem problemas</numerusform>
-            <numerusform>%n nós têm problemas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>Selecione um nó e pressione Enter para ver os detalhes.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n nó está pronto</numerusform>
-            <numerusform>%n nós estão prontos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>Os servidores iniciam grupo a grupo, cada um quando o anterior tiver entrado.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>Isso leva cerca de %n minuto.</numerusform>
-            <numerusform>Isso leva cerca de %n minutos.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Este arquivo não é texto: é substituído por inteiro.</translation>
     </message>
 </context>
 <context>
@@ -10677,22 +10904,70 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>O DAS Setup fechou durante uma implantação</translation>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>A etapa atual termina sozinha, o que pode levar alguns minutos. Depois implante de novo para retomar.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>Copiar o runbook inteiro</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>&amp;Abrir %1</translation>
+        <source>&amp;Print...</source>
+        <translation>&amp;Imprimir...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>&amp;Depois</translation>
+        <source>&amp;Save as...</source>
+        <translation>&amp;Salvar como...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>Adicione nós para ver seus comandos de início.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>Escolha um produto para ver os comandos de início.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>Adicionar &amp;nós</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>Escolher o &amp;produto</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>Salvar o runbook</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>O runbook não foi salvo</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>Etapas para instalar e iniciar o cluster.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>Copiar run&amp;book</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%1 de %2 feitos</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>Estes são os comandos do runbook, em sua ordem, com os valores deste plano. O DAS Setup não executa nenhum deles. Copie um, execute-o no nó indicado ao lado e continue quando ele terminar. A ordem importa: as tabelas e o Hadoop vêm antes do primeiro nó, e os nós de um mesmo papel iniciam juntos. O que for marcado fica marcado com o plano. O texto inteiro também está em cluster/RUNBOOK.md dos bundles.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Não necessário</translation>
     </message>
 </context>
 <context>
@@ -11052,16 +11327,12 @@ antes: %2</translation>
         <translation>Ou comece com um plano ou cluster existente</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>Escolher o pacote do produto</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Arquivos zip (*.zip);;Todos os arquivos (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 não oferece suporte a este padrão de implantação.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>Informe o zip do pacote como foi baixado ou a pasta em que foi descompactado. Ele só é lido, nunca alterado. bin/version.txt diz qual é o produto, e isso define quais arquivos os bundles alteram. Um pacote que já foi iniciado contém dados dessa execução, como um id de nó que todos os nós compartilhariam. Sem um pacote, você pode planejar para uma versão; os bundles precisam do pacote.</translation>
     </message>
 </context>
 <context>
@@ -11364,25 +11635,6 @@ Solte o log na linha do seu nó.</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diferença do arquivo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este arquivo não é texto: é substituído por inteiro.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11414,163 +11666,9 @@ Solte o log na linha do seu nó.</translation>
             <numerusform>Corrija %n erros para continuar</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>aguardando</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>em andamento</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>concluído</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>ignorado</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>Implantar</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>Implante nos nós, ou crie arquivos para outra pessoa implantar.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, hoje %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>Falhou</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>Não implantado</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>Implantação em andamento</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>Digite a senha de %1</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>Digite as senhas de %1</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>Neste computador, o DAS Setup altera os diretórios de instalação diretamente e mantém um backup. Todos os nós mudam, ou nenhum. Um bundle de nó é um zip com os arquivos alterados, um script que os implanta e outro que restaura os anteriores. A pasta cluster contém o runbook e o SQL. Os bundles contêm senhas, por isso só você pode lê-los.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Senha do S&amp;ubversion</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>Mos&amp;trar</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>A&amp;vançar</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>&amp;Fechar</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>Corrija %n erro no plano</numerusform>
-            <numerusform>Corrija %n erros no plano</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>Senha do &amp;%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>Corrija %n erro no plano para implantá-lo</numerusform>
-            <numerusform>Corrija %n erros no plano para implantá-lo</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Como playbooks para o &amp;Ansible</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>Por SSH, o Ansible neste computador configura todos os nós ou nenhum e depois os inicia em ordem. Ele entra com suas chaves SSH. Você pode parar e retomar a qualquer momento.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>O que a página mostra</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>Atualizado</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>Backups (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>Abrir pa&amp;sta</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>Cop&amp;iar lista</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Parar</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>Progresso</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>Se você parar, nada do que foi iniciado permanece.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Cancelar</translation>
+        <source>Review pla&amp;n</source>
+        <translation>Re&amp;visar plano</translation>
     </message>
 </context>
 <context>

@@ -475,18 +475,6 @@
         <translation>පොකුරේ වසම</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>MySQL ධාරකය</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>MySQL තොට</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>MySQL පරිශීලකයා</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL හි විකල්ප</translation>
     </message>
@@ -517,10 +505,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>HDFS දත්ත ෆෝල්ඩරය</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>යෙදවුම් සමමුහුර්තකයේ Enabled</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -653,10 +637,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>එය ක්‍රියා කරයි, නමුත් නෝඩය සමඟ නැති වේ.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>MySQL දත්ත සමුදායක් භාවිත කරන්න</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3816,10 +3796,6 @@
         <translation>දත්ත සමුදාය මකා යළි සාදන්න; ඉන්පසු මෙහෙයුම් අත්පොතේ පරිදි -Dsetup රහිතව ස්ක්‍රිප්ටය ධාවනය කරන්න</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL හි සම්බන්ධතා අවසන්ය</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>max_connections වැඩි කරන්න: සෑම නෝඩයක්ම එක් එක් දත්ත සමුදායට සම්බන්ධතා 50ක් පමණ විවෘත කරයි</translation>
     </message>
@@ -3840,28 +3816,12 @@
         <translation>එය සාදන්න: das-setup databases මගින් SQL ප්‍රතිදානය කරයි</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL ගිණුම ප්‍රතික්ෂේප කරයි: වැරදි මුරපදයක්, ගිණුමට ඉඩ නැති ධාරකයක්, හෝ ඇතුළත් කිරීමක් නැති Secure Vault අන්වර්ථ නාමයක්</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>das-setup probe මගින් ගිණුම පරීක්ෂා කරන්න; දත්ත මූලාශ්‍රය cipher-text.properties සමඟ සසඳන්න</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>නෝඩයේ සිට MySQL වෙත ළඟා විය නොහැක</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>මෙම නෝඩයේ das-setup probe ධාවනය කර එහි ලිපිනය, තොට සහ ගිනි පවුර පරීක්ෂා කරන්න</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>MySQL ධාවකය නැත</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>ධාවක පන්තියට ගැළපෙන Connector/J jar ගොනුව බන්ඩලයේ README හි සඳහන් ෆෝල්ඩරයට දමා නැවත ආරම්භ කරන්න</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6767,6 +6727,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>එහි “%1” සකසන්න</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. එය %2 වෙතින් බාගෙන සැලැස්මට ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>නැති jar ගොනු Maven මගින් බාගෙන ඇතුළත් කරයි</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>ඉදිරිපත් කිරීමක් සඳහා සිදුවීම් ප්‍රවාහය 16:9 ලෙස අඳියි</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>සෑම ESB නෝඩයකම conf/synapse.properties හි මෙම පේළිය ප්‍රතිස්ථාපනය කරන්න. ඉන්පසු ESB යළි අරඹන්න.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>යෙදවුම් සමමුහුර්තකයේ භාවිතය</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 තනි සේවාදායකයකි</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>පොකුරක් සෑදීමට දෙවන නෝඩයක් එක් කරන්න</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 ගණන් ගන්නේ ගණපූරණයට පමණි</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup මෙම සේවාදායකය හෝ සාමාජික ලැයිස්තු වෙනස් නොකරයි.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>දත්ත සමුදා ධාරකය</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>දත්ත සමුදා පෝට් එක</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>දත්ත සමුදා පරිශීලකයා</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>බාගැනීමේ checksum අගය වැරදියි</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>Maven හරහා ලබා ගත නොහැක</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>මෙම පරිගණකයේ Maven ස්ථාපනය කර නැත</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven අසාර්ථක විය. හේතුව බැලීමට ධාවනය කරන්න: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>ප්‍රකාශකයෝ</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>ගබඩා</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>පුවරු පරිශීලකයෝ</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>වෙනම දත්ත සමුදා නව පොකුරකට පමණක් භාවිත කරන්න</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup %1 දත්ත සමුදා කළමනාකරණය නොකරයි</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>වගු සෑදීම සහ ධාවකය එක් කිරීම අතින් කරන්න</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>භාවිත වන්නේ %1 පමණි</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>එක් ධාරකයක් හෝ %1 සහිත JDBC URL එකක් ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 ස්වයං-අත්සන් කළ සහතික ප්‍රතික්ෂේප කරයි</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>JDBC URL එකට encrypt=true හෝ encrypt=false එක් කරන්න</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 හි පොකුරේ සාමාජිකත්ව සැකසුම් නැත</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>සැලැස්ම එක් එක් නෝඩයේ සැකසුම් තබා ගනී. නව නෝඩයක් එක් නොවනු ඇත.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>ධාවනය වන නෝඩයකින් axis2.xml හි clustering කොටස පිටපත් කරන්න</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>වගු නාමයක් මෙම Oracle අනුවාදයට දිග වැඩියි</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>දත්ත සමුදා සේවාදායකය ප්‍රවේශය ප්‍රතික්ෂේප කළා: පරිශීලකයා, මුරපදය හෝ ධාරකය වැරදියි, නැතහොත් Secure Vault සටහනක් නැත</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>README හි පරිදි ධාවකයේ jar ගොනුව එක් කර සේවාදායකය යළි අරඹන්න</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>carbon.xml හි KeyAlias, keytool -list සමඟ සසඳන්න</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>නිෂ්ක්‍රීය නෝඩය ඇරඹෙන අතරතුර හානියක් නැත</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>සේවාදායකයේ සහතිකය සේවාලාභියාගේ client-truststore.jks වෙත ආයාත කරන්න</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Oracle හි PROCESSES පරාමිතිය වැඩි කරන්න</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>සම්බන්ධතාවක එක් පසක් අනෙකාගේ සහතිකය විශ්වාස නොකරයි</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>Spark නැවතී ඇත, උදාහරණයක් ලෙස දත්ත සමුදා බිඳවැටීමකින් පසු</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>JDBC ධාවකය නැත</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>නෝඩයේ සිට දත්ත සමුදා සේවාදායකය වෙත ළඟා විය නොහැක</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>දත්ත සමුදා සේවාදායකයේ සම්බන්ධතා වැඩියි</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>carbon.xml හි යතුරු අන්වර්ථ නාමය keystore හි නැති විය හැක</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>සේවා නාමය හෝ SID Oracle සේවාදායකයේ නැත</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Oracle 12.2 හෝ පසු අනුවාදයක් භාවිත කරන්න</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6860,6 +6996,96 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>එක් එක් නව නෝඩයට නමක්, නැතහොත් අංකය වැඩි වන එක් නමක්.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>පොකුරේ වසම(&amp;D)</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>පොකුරේ වසම වෙනස් කිරීම</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>සෑම නෝඩයකම axis2.xml හි පොකුරේ වසම. වෙනත් වසමක් ඇති නෝඩයක් ආරම්භ වුවද කිසිදා එක් නොවේ.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>නෝඩ එක් වන්නේ එකම වසමේ සාමාජිකයන් සමඟ පමණි.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark master ගණන(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>Spark master ගණන වෙනස් කිරීම</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.spark.master.count. මෙතරම් Analyzer නෝඩ ගණනක් ධාවනය වන තෙක් Spark රැඳී සිටී: අංකය වැඩි නම් එය කිසිදා ආරම්භ නොවේ.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>එකක් ක්‍රියා කරයි, අනෙක ඊට ආදේශ වේ. Analyzer නෝඩවලට වඩා master තිබුණහොත් Spark ආරම්භ නොවේ.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>සංකේත සබැඳිය(&amp;L)</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>සංකේත සබැඳිය වෙනස් කිරීම</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.das.symbolic.link. සබැඳිය නැත්නම් හෝ වෙනත් තැනකට යොමු වේ නම්, Spark හට සේවාදායකයේ පුස්තකාල හමු නොවේ. සියලු ස්ථාපන ෆෝල්ඩරවල පෙත එකම නම් මෙය හිස්ව තබන්න.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>සෑම නෝඩයකම එකම පෙත; එකිනෙක යොමු වන්නේ තමාගේම ස්ථාපන ෆෝල්ඩරයටය.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>සිදුවීම් සැකසුම් තත්ත්වය සුරකින්න(&amp;E)</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>තත්ත්වය තබාගැනීම තේරීම</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Receiver වල event-processor.xml හි persistence සකසයි. සේවාදායකය cep_persistence හි ගොනු කිසිදා මකන්නේ නැත.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA ප්‍රකාරයේ Receiver නැවත ආරම්භයෙන් පසු විමසුම් දිගටම කරගෙන යයි.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>මුරපද Secure Vault හි තබාගන්න(&amp;V)</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>Secure Vault තේරීම</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>වින්‍යාස ගොනුවලට මුරපද වෙනුවට අන්වර්ථ නාම ලැබේ. නෝඩයක ciphertool.sh ධාවනය කරන තෙක් එහි සේවාදායකයට ඒවා කියවිය නොහැක.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>වින්‍යාස ගොනුවල මුරපද සංකේතනය කරයි. සෑම ආරම්භයකටම keystore මුරපදය අවශ්‍යයි.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
+            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7201,6 +7427,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>සම්පූර්ණ ඇසුරුම්: ඇසුරුමේ zip අවශ්‍ය ය</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>නෝඩවලට %1 ද අවශ්‍යයි.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7335,10 +7565,6 @@ before: %2</source>
         <translation>වෙනස්කම් තවම පෙන්විය නොහැක</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>“නිෂ්පාදනය” වෙත යන්න</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>“දත්ත සමුදා” වෙත යන්න</translation>
     </message>
@@ -7396,112 +7622,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>පොකුර සහ Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>සියලු නෝඩ බෙදාගන්නා අගයන්.</translation>
+        <source>Open dashboard</source>
+        <translation>පුවරුව අරින්න</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>පොකුරේ වසම(&amp;D)</translation>
+        <source>Open console</source>
+        <translation>කොන්සෝලය අරින්න</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>පොකුරේ වසම වෙනස් කිරීම</translation>
+        <source>Copy settings for publishers</source>
+        <translation>ප්‍රකාශක සැකසුම් පිටපත් කරන්න</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>නෝඩ එක් වන්නේ එකම වසමේ සාමාජිකයන් සමඟ පමණි.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark master ගණන(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Spark master ගණන වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>එකක් ක්‍රියා කරයි, අනෙක ඊට ආදේශ වේ. Analyzer නෝඩවලට වඩා master තිබුණහොත් Spark ආරම්භ නොවේ.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>සංකේත සබැඳිය(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>සංකේත සබැඳිය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>සෑම නෝඩයකම එකම පෙත; එකිනෙක යොමු වන්නේ තමාගේම ස්ථාපන ෆෝල්ඩරයටය.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>සිදුවීම් සැකසුම් තත්ත්වය සුරකින්න(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>තත්ත්වය තබාගැනීම තේරීම</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA ප්‍රකාරයේ Receiver නැවත ආරම්භයෙන් පසු විමසුම් දිගටම කරගෙන යයි.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>මුරපද Secure Vault හි තබාගන්න(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Secure Vault තේරීම</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>වින්‍යාස ගොනුවල මුරපද සංකේතනය කරයි. සෑම ආරම්භයකටම keystore මුරපදය අවශ්‍යයි.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>Spark master %nක්</numerusform>
-            <numerusform>Spark master %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>වසම සෑම නෝඩයකම axis2.xml වෙත යයි. වෙනත් වසමක නෝඩ එක් නොවේ; එබැවින් එකම ජාලයක පොකුරු දෙකකට නම් දෙකක් අවශ්‍යය. Spark master යනු Analyzer නෝඩය: එකක් ක්‍රියා කරයි, අනෙක් ඒවා රැඳී සිටී. Analyzer නෝඩවලට වඩා master තිබේ නම් Spark ආරම්භ නොවේ. සංකේත සබැඳිය සෑම නෝඩයකම එකම පෙතකි; එය එම නෝඩයේ ස්ථාපන ෆෝල්ඩරයට යොමු වේ: Spark හි executor වින්‍යාසය කියවන්නේ එය යටතේය. HA ප්‍රකාරයේ සිදුවීම් සැකසීමට, DAS 3.1.0 සිට, තම විමසුම්වල තත්ත්වය තැටියේ තබාගත හැක. Secure Vault සමඟ මුරපද වින්‍යාස ගොනුවලින් ඉවත් වේ: පළමු ආරම්භයට පෙර, මෙහෙයුම් අත්පොතේ පරිදි, ciphertool.sh සෑම නෝඩයකම ඇති යතුරු ගබඩාවෙන් ඒවා සංකේතනය කරයි.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
-            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>සෑම නෝඩයකම axis2.xml හි පොකුරේ වසම. වෙනත් වසමක් ඇති නෝඩයක් ආරම්භ වුවද කිසිදා එක් නොවේ.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.spark.master.count. මෙතරම් Analyzer නෝඩ ගණනක් ධාවනය වන තෙක් Spark රැඳී සිටී: අංකය වැඩි නම් එය කිසිදා ආරම්භ නොවේ.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.das.symbolic.link. සබැඳිය නැත්නම් හෝ වෙනත් තැනකට යොමු වේ නම්, Spark හට සේවාදායකයේ පුස්තකාල හමු නොවේ. සියලු ස්ථාපන ෆෝල්ඩරවල පෙත එකම නම් මෙය හිස්ව තබන්න.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Receiver වල event-processor.xml හි persistence සකසයි. සේවාදායකය cep_persistence හි ගොනු කිසිදා මකන්නේ නැත.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>වින්‍යාස ගොනුවලට මුරපද වෙනුවට අන්වර්ථ නාම ලැබේ. නෝඩයක ciphertool.sh ධාවනය කරන තෙක් එහි සේවාදායකයට ඒවා කියවිය නොහැක.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>user-mgt.xml හි AdminUser ලෙස පුරනය වන්න: මුලින් admin, මුරපදය admin.</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7800,13 @@ before: %2</source>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>%1 ට %2 කින් පරීක්ෂා විය. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>සම්බන්ධතා %nක් අසාර්ථකයි</numerusform>
+            <numerusform>සම්බන්ධතා %nක් අසාර්ථකයි</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7829,10 +7972,6 @@ before: %2</source>
         <translation>ධාවක jar ගොනුව තෝරන්න</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>සේවාදායකයේ කිසිවක් වෙනස් නොවීය.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Java සංරක්ෂිත (*.jar)</translation>
     </message>
@@ -7963,6 +8102,187 @@ before: %2</source>
             <numerusform>දත්ත සමුදා %nක් සාදන්න(&amp;C)...</numerusform>
             <numerusform>දත්ත සමුදා %nක් සාදන්න(&amp;C)...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>පරීක්ෂාව කිසිවක් වෙනස් නොකරයි.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>රැඳී සිටී</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>සිදු වෙමින්</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>අවසන්</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>මඟහැර ඇත</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>තත්ත්වය</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>ගොනු</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>යොදවන්න</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>නෝඩ වෙත යොදවන්න, නැතහොත් වෙනත් අයෙකුට යෙදවීමට ගොනු සාදන්න.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2න් %1</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1, අද %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>අසාර්ථකයි</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>යොදවා නැත</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>යෙදවීම සිදු වෙමින්</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>%1 මුරපදය ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>%1 මුරපද ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>මෙම පරිගණකයේදී DAS Setup ස්ථාපන ෆෝල්ඩර සෘජුවම වෙනස් කර උපස්ථයක් තබා ගනී. සියලු නෝඩ වෙනස් වේ, නැතහොත් කිසිවක් වෙනස් නොවේ. නෝඩ බන්ඩලයක් යනු වෙනස් වූ ගොනු, ඒවා යොදවන ස්ක්‍රිප්ටයක් සහ පෙර ගොනු ප්‍රතිසාධනය කරන ස්ක්‍රිප්ටයක් ඇති zip එකකි. cluster ෆෝල්ඩරයේ අත්පොත සහ SQL ඇත. බන්ඩලවල මුරපද ඇති බැවින් ඒවා කියවිය හැක්කේ ඔබට පමණි.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Subversion මුරපදය(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>පෙන්වන්න(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>ඊළඟ(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>වසන්න(&amp;C)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
+            <numerusform>සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>&amp;%1 මුරපදය</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>යෙදවීමට සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
+            <numerusform>යෙදවීමට සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>Ansible සඳහා playbook ලෙස(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>SSH හරහා, මෙම පරිගණකයේ Ansible සියලු නෝඩ වින්‍යාස කරයි, නැතහොත් කිසිවක් නොකරයි; ඉන්පසු ඒවා පිළිවෙළට ආරම්භ කරයි. එය ඔබේ SSH යතුරු වලින් පිවිසේ. ඕනෑම විටක නවතා නැවත ඇරඹිය හැක.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>පිටුව පෙන්වන දේ</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>උපස්ථ</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>යාවත්කාලීනයි</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>උපස්ථ (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>ෆෝල්ඩරය විවෘත කරන්න(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>ලැයිස්තුව පිටපත් කරන්න(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>නවත්වන්න(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>ප්‍රගතිය</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>ඔබ නැවැත්වුවහොත්, ආරම්භ කළ කිසිවක් ඉතිරි නොවේ.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>අවලංගු කරන්න</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>යෙදවීමක් අතරතුර DAS Setup වැසිණි</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>වත්මන් පියවර තනිවම අවසන් වේ; මිනිත්තු කිහිපයක් ගත විය හැක. ඉන්පසු නැවත ඇරඹීමට යළි යොදවන්න.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>%1 විවෘත කරන්න(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>පසුව(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8206,6 +8526,10 @@ before: %2</source>
         <source>R&amp;eport as PDF...</source>
         <translation>වාර්තාව PDF ලෙස(&amp;E)...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>&amp;16:9 PNG, ඉදිරිපත් කිරීමකට...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8383,39 +8707,6 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>විසඳුණි: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>තවත් %nක්</numerusform>
-            <numerusform>තවත් %nක්</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>ගැටලු %nක්</numerusform>
-            <numerusform>ගැටලු %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>මෙම පිටුවේ ගැටලු</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, %2න් පළමුවැන්න</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>ගැටලු</translation>
     </message>
 </context>
 <context>
@@ -8861,6 +9152,135 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>ඉඟි %nක්</numerusform>
+            <numerusform>ඉඟි %nක්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>ගැටලු නැත</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>ආයාත ප්‍රතිඵල</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>සියල්ල පිටපත් කරන්න(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>වසන්න</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>ස්ථලකය පෙන්වන්න(&amp;T)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>නෝඩ %nක් ආයාත විය</numerusform>
+            <numerusform>නෝඩ %nක් ආයාත විය</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. සැලැස්ම පරීක්ෂා කර සුරකින්න.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup මෙම සැකසුම් කළමනාකරණය නොකරන අතර කිසිදා වෙනස් නොකරයි.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>සැකසුම</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>අගය</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>ස්ථානය</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>ගොනුව</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>කළමනාකරණය නොකෙරේ (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>සැලැස්මට ගත් දේ (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>තවත් %nක්</numerusform>
+            <numerusform>තවත් %nක්</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>ගැටලු %nක්</numerusform>
+            <numerusform>ගැටලු %nක්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>මෙම පිටුවේ ගැටලු</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, %2න් පළමුවැන්න</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>ගැටලු</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>මෙම jar ගොනු බාගැනීම් ෆෝල්ඩරයේ සුරකින්න</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>බ්‍රවුසරයේ අරින්න(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>අවලංගු කරන්න</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>jar බාගැනීම</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>අවලංගු කරන්න (%1/%2)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>jar බාගන්න</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9122,73 +9542,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>අත්පොත</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>මුළු මෙහෙයුම් අත්පොත පිටපත් කරන්න</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>මුද්‍රණය කරන්න(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>ලෙස සුරකින්න(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>ඒවායේ ආරම්භක විධාන බැලීමට නෝඩ එක් කරන්න.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>ආරම්භක විධාන බැලීමට නිෂ්පාදනයක් තෝරන්න.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>නෝඩ එක් කරන්න(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>නිෂ්පාදනය තෝරන්න(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>මෙහෙයුම් අත්පොත සුරකින්න</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>මෙහෙයුම් අත්පොත සුරැකුණේ නැත</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>පොකුර ස්ථාපනය කර ආරම්භ කරන පියවර.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>අත්පොත පිටපත් කරන්න(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%2න් %1ක් අවසන්</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>මේ මෙහෙයුම් අත්පොතේ විධානයි, ඒවායේ අනුපිළිවෙළින්, මෙම සැලැස්මේ අගයන් සමඟ. DAS Setup ඒ කිසිවක් ධාවනය නොකරයි. එකක් පිටපත් කර, ඒ අසල නම් කළ නෝඩයේ ධාවනය කර, එය අවසන් වූ පසු ඉදිරියට යන්න. අනුපිළිවෙළ වැදගත් ය: වගු සහ Hadoop පළමු නෝඩයට පෙර පැමිණේ, එකම භූමිකාවේ නෝඩ එකට ආරම්භ වේ. සලකුණු කළ දේ සැලැස්ම සමඟ රැඳේ. සම්පූර්ණ පෙළ බන්ඩලවල cluster/RUNBOOK.md හි ද ඇත.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>අවශ්‍ය නැත</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9287,6 +9640,103 @@ before: %2</source>
             <numerusform>නෝඩ %nක් වෙනස් කිරීම</numerusform>
             <numerusform>නෝඩ %nක් වෙනස් කිරීම</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>නෝඩ පරීක්ෂා කරමින්</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>නෝඩ පරීක්ෂා කළ නොහැකි විය</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>ධාරක යතුරු සසඳා විශ්වාස කරන්න</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>නෝඩ %nකට ළඟා විය නොහැක</numerusform>
+            <numerusform>නෝඩ %nකට ළඟා විය නොහැක</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>නෝඩ %nක් පරීක්ෂා කරමින්</numerusform>
+            <numerusform>නෝඩ %nක් පරීක්ෂා කරමින්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>එක් එක් නෝඩයේ අවශ්‍යතා සහ සම්බන්ධතා පරීක්ෂා කරයි. කිසිවක් වෙනස් නොවේ.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>යළි බලන්න(&amp;L)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>නොදන්නා ධාරක යතුරු %nක්</numerusform>
+            <numerusform>නොදන්නා ධාරක යතුරු %nක්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>වගුවේ ඇඟිලි සලකුණු ධාරකවල ඒවා සමඟ සසඳන්න.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>ඒවා විශ්වාස කරන්න(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>එම නෝඩ මඟහරින්න(&amp;O)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>නෝඩ %nක ගැටලු ඇත</numerusform>
+            <numerusform>නෝඩ %nක ගැටලු ඇත</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>විස්තර සඳහා නෝඩයක් තෝරා Enter ඔබන්න.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>නෝඩ %nක් සූදානම්</numerusform>
+            <numerusform>නෝඩ %nක් සූදානම්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>සේවාදායක කණ්ඩායමෙන් කණ්ඩායම ආරම්භ වේ, එක් එක් කණ්ඩායම ආරම්භ වන්නේ ඊට පෙර එක එක් වූ පසුය.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>එයට මිනිත්තු %nක් පමණ ගත වේ.</numerusform>
+            <numerusform>එයට මිනිත්තු %nක් පමණ ගත වේ.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>ඉදිරියට යාමට නෝඩ පරීක්ෂා කරන්න</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>නෝඩ පරීක්ෂා කර නැත</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>නෝඩ පරීක්ෂා කරන්න(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -9483,53 +9933,120 @@ before: %2</source>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>මෙම පරිගණකය නම් දන්නේද යන්න (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>පිටුව පෙන්වන දේ</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>නෝඩ</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>උසස්</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>නිෂ්පාදන ඇසුරුමක් තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>වෙනත් අනුවාදයක ඇසුරුමකි</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>ඇසුරුමේ අනුවාදය නොදනී</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>ඇසුරුමට සහාය නැත</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>ඇසුරුම කියවිය නොහැක</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>ඇසුරුම හමු නොවීය</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>නිෂ්පාදන ඇසුරුම කියවමින්</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>සැලසුම් කළ අනුවාදයේ ඇසුරුමක් තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>ඇසුරුමේ අනුවාදය තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>සහාය දක්වන ඇසුරුමක් තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>වෙනත් ඇසුරුමක් තෝරන්න</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>බාගත කළ පරිදි නිෂ්පාදන ඇසුරුම, නෝඩවල ධාවනය වන අනුවාදයෙන්.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>WSO2 හි zip හෝ ෆෝල්ඩරය</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>නිෂ්පාදන ඇසුරුම(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>zip තෝරන්න(&amp;Z)...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>ෆෝල්ඩරය තෝරන්න...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>නියැදිය යොදන්න</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>නිෂ්පාදන ඇසුරුමක් නැතිව DAS Setup අත්හදා බැලීමට නියැදි ඇසුරුම භාවිතා කරන්න.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>නිෂ්පාදන ඇසුරුම තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Zip ගොනු (*.zip);;සියලු ගොනු (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>නිෂ්පාදන ඇසුරුමේ ෆෝල්ඩරය තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>නියැදි ඇසුරුම ලියැවුණේ නැත</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>නිෂ්පාදන ඇසුරුම තේරීම</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>හඳුනාගන්නා ලදී</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>දිගහළ ෆෝල්ඩරයක්</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>%1 ප්‍රමාණයේ zip ගොනුවක්</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>; kernel %1, analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>අන්තර්ගතය</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>MySQL ධාවකය</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>ඇසුරුමේ නැත, “දත්ත සමුදා” පිටුවේ තෝරා ඇත</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>SVN සේවාග්‍රාහක පුස්තකාල</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>ඇසුරුමේ නැත, “යෙදවුම් සමමුහුර්තකය” පිටුවේ තෝරා ඇත</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>හඳුනාගත්තේ</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>නෝඩයකට වෙනස් වන ගොනු</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>%1 දක්වා</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 නිෂ්පාදන ඇසුරුමක් ලෙස භාවිත කළ නොහැක</translation>
@@ -9551,30 +10068,6 @@ before: %2</source>
         <translation>bin/version.txt මගින් හඳුනාගන්නා ලදී. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>සිදුවීම් HBase හෝ MySQL වෙත ද, සුචි ගොනු HDFS වෙත ද යයි.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>සිදුවීම් HBase හෝ MySQL හි ගබඩා වේ. සුචි ගොනු Indexer වල රැඳේ.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>සිදුවීම් සැකසීම Receiver නෝඩවල HA ප්‍රකාරයේ ධාවනය වේ. එහි 11224 සහ 10005 තොට තොට ඔෆ්සෙට් අගය අනුව වෙනස් වේ.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>සිදුවීම් සැකසීම Receiver නෝඩවල HA ප්‍රකාරයේ ධාවනය වේ. මෙම අනුවාදයේ එහි තොට තුන තොට ඔෆ්සෙට් අගය අනුව වෙනස් නොවේ.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>කාලසටහන්ගත කාර්යයන් ඒවායේ task server එනතෙක් රැඳී සිටී: එක් භූමිකාවක නෝඩ එකවර ආරම්භ කෙරේ.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 සහ 8 සඳහා අමතර පියවරක් අවශ්‍යයි; එය අත්පොතේ ඇත.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>මෙම ඇසුරුම කුමන අනුවාදයද?</translation>
     </message>
@@ -9582,17 +10075,9 @@ before: %2</source>
         <source>Its files match several versions.</source>
         <translation>එහි ගොනු අනුවාද කිහිපයකට ගැළපේ.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>එහි අනෙක් ගොනු; bin/version.txt අනුවාදය නොකියයි</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1, analytics පැතිකඩ</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>%1 කියවමින්</translation>
@@ -9612,14 +10097,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 භාවිත කරන්න(&amp;U)</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>මෙම අනුවාදය ගෙන එන දේ</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>සහාය ඇති ඇසුරුම්</translation>
     </message>
 </context>
 <context>
@@ -9942,123 +10419,8 @@ before: %2</source>
         <translation>නෝඩවල ඇති අනුවාදය.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>හෝ</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>එය ඇසුරුමෙන් කියවන්න(&amp;P)...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>නිෂ්පාදනය තේරීම</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>නිෂ්පාදනය</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>WSO2 වෙතින් වූ zip හෝ ෆෝල්ඩරය.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>වෙනත් අනුවාදයක ඇසුරුමකි</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>ඇසුරුමට සහාය නැත</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>ඇසුරුම කියවිය නොහැක</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>ඇසුරුම හමු නොවීය</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>නිෂ්පාදන ඇසුරුම කියවමින්</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>සැලසුම් කළ අනුවාදයේ ඇසුරුමක් තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>සහාය දක්වන ඇසුරුමක් තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>වෙනත් ඇසුරුමක් තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>බාගත කළ පරිදි ඇසුරුමේ zip ගොනුව හෝ එය දිගහළ ෆෝල්ඩරය ඇතුළත් කරන්න. එය කියවීම පමණක් සිදු වේ, කිසිදා වෙනස් නොවේ. එය කුමන නිෂ්පාදනයක්දැයි bin/version.txt පවසයි; බන්ඩල වෙනස් කරන ගොනු තීරණය වන්නේ එයිනි. ආරම්භ කර ඇති ඇසුරුමක එම ධාවනයේ දත්ත ඇත; නිදසුනක් ලෙස සියලු නෝඩවලට පොදු වන නෝඩ හැඳුනුමක්. ඇසුරුමක් නොමැතිව ඔබට අනුවාදයක් සඳහා සැලසුම් කළ හැක; බන්ඩලවලට ඇසුරුම අවශ්‍යය.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>නිෂ්පාදන ඇසුරුම(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>zip එකක් හෝ දිගහැරි ෆෝල්ඩරයක් තෝරන්න, නැතහොත් මෙම පිටුවට දමන්න.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>zip තෝරන්න(&amp;Z)...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>ෆෝල්ඩරය තෝරන්න(&amp;F)...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>නියැදි ඇසුරුම භාවිත කරන්න(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>නිෂ්පාදන ඇසුරුම තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip ගොනු (*.zip);;සියලු ගොනු (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>නිෂ්පාදන ඇසුරුමේ ෆෝල්ඩරය තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>නියැදි ඇසුරුම ලියැවුණේ නැත</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>නිෂ්පාදන ඇසුරුම තේරීම</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>හඳුනාගන්නා ලදී</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>බාගත කළ පරිදි නිෂ්පාදන ඇසුරුම, නෝඩවල ධාවනය වන අනුවාදයෙන්.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>ඇසුරුමේ අනුවාදය නොදනී</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>ඇසුරුමේ අනුවාදය තෝරන්න</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>නිෂ්පාදන ඇසුරුමක් නැතිව DAS Setup අත්හදා බැලීමට නියැදි ඇසුරුම භාවිතා කරන්න.</translation>
     </message>
 </context>
 <context>
@@ -10139,75 +10501,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>ඉඟි %nක්</numerusform>
-            <numerusform>ඉඟි %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>ගැටලු නැත</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>ආයාත ප්‍රතිඵල</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>සියල්ල පිටපත් කරන්න(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>වසන්න</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>ස්ථලකය පෙන්වන්න(&amp;T)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>නෝඩ %nක් ආයාත විය</numerusform>
-            <numerusform>නෝඩ %nක් ආයාත විය</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. සැලැස්ම පරීක්ෂා කර සුරකින්න.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup මෙම සැකසුම් කළමනාකරණය නොකරන අතර කිසිදා වෙනස් නොකරයි.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>සැකසුම</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>අගය</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>ස්ථානය</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>ගොනුව</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>කළමනාකරණය නොකෙරේ (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>සැලැස්මට ගත් දේ (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10265,88 +10558,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>නෝඩ පරීක්ෂා කරමින්</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>නෝඩ පරීක්ෂා කළ නොහැකි විය</translation>
+        <source>Changes in the file</source>
+        <translation>ගොනුවේ වෙනස</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>ධාරක යතුරු සසඳා විශ්වාස කරන්න</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>නෝඩ %nකට ළඟා විය නොහැක</numerusform>
-            <numerusform>නෝඩ %nකට ළඟා විය නොහැක</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>නෝඩ %nක් පරීක්ෂා කරමින්</numerusform>
-            <numerusform>නෝඩ %nක් පරීක්ෂා කරමින්</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>ගොනු</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>එක් එක් නෝඩයේ අවශ්‍යතා සහ සම්බන්ධතා පරීක්ෂා කරයි. කිසිවක් වෙනස් නොවේ.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>යළි බලන්න(&amp;L)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>නොදන්නා ධාරක යතුරු %nක්</numerusform>
-            <numerusform>නොදන්නා ධාරක යතුරු %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>වගුවේ ඇඟිලි සලකුණු ධාරකවල ඒවා සමඟ සසඳන්න.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>ඒවා විශ්වාස කරන්න(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>එම නෝඩ මඟහරින්න(&amp;O)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>නෝඩ %nක ගැටලු ඇත</numerusform>
-            <numerusform>නෝඩ %nක ගැටලු ඇත</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>විස්තර සඳහා නෝඩයක් තෝරා Enter ඔබන්න.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>නෝඩ %nක් සූදානම්</numerusform>
-            <numerusform>නෝඩ %nක් සූදානම්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>සේවාදායක කණ්ඩායමෙන් කණ්ඩායම ආරම්භ වේ, එක් එක් කණ්ඩායම ආරම්භ වන්නේ ඊට පෙර එක එක් වූ පසුය.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>එයට මිනිත්තු %nක් පමණ ගත වේ.</numerusform>
-            <numerusform>එයට මිනිත්තු %nක් පමණ ගත වේ.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>මෙම ගොනුව පෙළ නොවේ: එය සම්පූර්ණයෙන්ම ප්‍රතිස්ථාපනය වේ.</translation>
     </message>
 </context>
 <context>
@@ -10677,22 +10904,70 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>යෙදවීමක් අතරතුර DAS Setup වැසිණි</translation>
+        <source>Runbook</source>
+        <translation>අත්පොත</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>වත්මන් පියවර තනිවම අවසන් වේ; මිනිත්තු කිහිපයක් ගත විය හැක. ඉන්පසු නැවත ඇරඹීමට යළි යොදවන්න.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>මුළු මෙහෙයුම් අත්පොත පිටපත් කරන්න</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>%1 විවෘත කරන්න(&amp;O)</translation>
+        <source>&amp;Print...</source>
+        <translation>මුද්‍රණය කරන්න(&amp;P)...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>පසුව(&amp;L)</translation>
+        <source>&amp;Save as...</source>
+        <translation>ලෙස සුරකින්න(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>ඒවායේ ආරම්භක විධාන බැලීමට නෝඩ එක් කරන්න.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>ආරම්භක විධාන බැලීමට නිෂ්පාදනයක් තෝරන්න.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>නෝඩ එක් කරන්න(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>නිෂ්පාදනය තෝරන්න(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>මෙහෙයුම් අත්පොත සුරකින්න</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>මෙහෙයුම් අත්පොත සුරැකුණේ නැත</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>පොකුර ස්ථාපනය කර ආරම්භ කරන පියවර.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>අත්පොත පිටපත් කරන්න(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%2න් %1ක් අවසන්</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>මේ මෙහෙයුම් අත්පොතේ විධානයි, ඒවායේ අනුපිළිවෙළින්, මෙම සැලැස්මේ අගයන් සමඟ. DAS Setup ඒ කිසිවක් ධාවනය නොකරයි. එකක් පිටපත් කර, ඒ අසල නම් කළ නෝඩයේ ධාවනය කර, එය අවසන් වූ පසු ඉදිරියට යන්න. අනුපිළිවෙළ වැදගත් ය: වගු සහ Hadoop පළමු නෝඩයට පෙර පැමිණේ, එකම භූමිකාවේ නෝඩ එකට ආරම්භ වේ. සලකුණු කළ දේ සැලැස්ම සමඟ රැඳේ. සම්පූර්ණ පෙළ බන්ඩලවල cluster/RUNBOOK.md හි ද ඇත.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>අවශ්‍ය නැත</translation>
     </message>
 </context>
 <context>
@@ -11052,16 +11327,12 @@ before: %2</source>
         <translation>නැතහොත් පවතින සැලැස්මකින් හෝ පොකුරකින් අරඹන්න</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>නිෂ්පාදන ඇසුරුම තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip ගොනු (*.zip);;සියලු ගොනු (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 මෙම යෙදවුම් රටාවට සහාය නොදක්වයි.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>බාගත කළ පරිදි ඇසුරුමේ zip ගොනුව හෝ එය දිගහළ ෆෝල්ඩරය ඇතුළත් කරන්න. එය කියවීම පමණක් සිදු වේ, කිසිදා වෙනස් නොවේ. එය කුමන නිෂ්පාදනයක්දැයි bin/version.txt පවසයි; බන්ඩල වෙනස් කරන ගොනු තීරණය වන්නේ එයිනි. ආරම්භ කර ඇති ඇසුරුමක එම ධාවනයේ දත්ත ඇත; නිදසුනක් ලෙස සියලු නෝඩවලට පොදු වන නෝඩ හැඳුනුමක්. ඇසුරුමක් නොමැතිව ඔබට අනුවාදයක් සඳහා සැලසුම් කළ හැක; බන්ඩලවලට ඇසුරුම අවශ්‍යය.</translation>
     </message>
 </context>
 <context>
@@ -11364,25 +11635,6 @@ Drop the log on the row of its node.</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>ගොනුවේ වෙනස</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ගොනු</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>මෙම ගොනුව පෙළ නොවේ: එය සම්පූර්ණයෙන්ම ප්‍රතිස්ථාපනය වේ.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11414,163 +11666,9 @@ Drop the log on the row of its node.</source>
             <numerusform>ඉදිරියට යාමට දෝෂ %nක් නිවැරදි කරන්න</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>රැඳී සිටී</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>සිදු වෙමින්</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>අවසන්</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>මඟහැර ඇත</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>තත්ත්වය</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ගොනු</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>යොදවන්න</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>නෝඩ වෙත යොදවන්න, නැතහොත් වෙනත් අයෙකුට යෙදවීමට ගොනු සාදන්න.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2න් %1</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, අද %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>අසාර්ථකයි</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>යොදවා නැත</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>යෙදවීම සිදු වෙමින්</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>%1 මුරපදය ඇතුළත් කරන්න</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>%1 මුරපද ඇතුළත් කරන්න</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>මෙම පරිගණකයේදී DAS Setup ස්ථාපන ෆෝල්ඩර සෘජුවම වෙනස් කර උපස්ථයක් තබා ගනී. සියලු නෝඩ වෙනස් වේ, නැතහොත් කිසිවක් වෙනස් නොවේ. නෝඩ බන්ඩලයක් යනු වෙනස් වූ ගොනු, ඒවා යොදවන ස්ක්‍රිප්ටයක් සහ පෙර ගොනු ප්‍රතිසාධනය කරන ස්ක්‍රිප්ටයක් ඇති zip එකකි. cluster ෆෝල්ඩරයේ අත්පොත සහ SQL ඇත. බන්ඩලවල මුරපද ඇති බැවින් ඒවා කියවිය හැක්කේ ඔබට පමණි.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Subversion මුරපදය(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>පෙන්වන්න(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>ඊළඟ(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>වසන්න(&amp;C)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
-            <numerusform>සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1 මුරපදය</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>යෙදවීමට සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
-            <numerusform>යෙදවීමට සැලැස්මේ දෝෂ %nක් නිවැරදි කරන්න</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Ansible සඳහා playbook ලෙස(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>SSH හරහා, මෙම පරිගණකයේ Ansible සියලු නෝඩ වින්‍යාස කරයි, නැතහොත් කිසිවක් නොකරයි; ඉන්පසු ඒවා පිළිවෙළට ආරම්භ කරයි. එය ඔබේ SSH යතුරු වලින් පිවිසේ. ඕනෑම විටක නවතා නැවත ඇරඹිය හැක.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>පිටුව පෙන්වන දේ</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>උපස්ථ</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>යාවත්කාලීනයි</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>උපස්ථ (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>ෆෝල්ඩරය විවෘත කරන්න(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>ලැයිස්තුව පිටපත් කරන්න(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>නවත්වන්න(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>ප්‍රගතිය</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>ඔබ නැවැත්වුවහොත්, ආරම්භ කළ කිසිවක් ඉතිරි නොවේ.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>අවලංගු කරන්න</translation>
+        <source>Review pla&amp;n</source>
+        <translation>සමාලෝචනය(&amp;N)</translation>
     </message>
 </context>
 <context>

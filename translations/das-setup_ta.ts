@@ -475,18 +475,6 @@
         <translation>கிளஸ்டர் டொமைன்</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>MySQL ஹோஸ்ட்</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>MySQL போர்ட்</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>MySQL பயனர்</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL-இன் விருப்பத்தேர்வுகள்</translation>
     </message>
@@ -517,10 +505,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>HDFS தரவுக் கோப்புறை</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>Deployment Synchronizer-இன் Enabled</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -653,10 +637,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>அது வேலை செய்யும், ஆனால் கணுவுடன் சேர்ந்து இழக்கப்படும்.</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>MySQL தரவுத்தளத்தைப் பயன்படுத்தவும்</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3816,10 +3796,6 @@
         <translation>தரவுத்தளத்தை நீக்கி, மீண்டும் உருவாக்கி, இயக்கக் கையேடு சொல்வதுபோல் -Dsetup இல்லாமல் ஸ்கிரிப்டை இயக்கவும்</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL-இல் இணைப்புகள் தீர்ந்துவிட்டன</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>max_connections-ஐ உயர்த்தவும்: ஒவ்வொரு கணுவும் ஒவ்வொரு தரவுத்தளத்துடனும் சுமார் 50 இணைப்புகளைத் திறக்கும்</translation>
     </message>
@@ -3840,28 +3816,12 @@
         <translation>அதை உருவாக்கவும்: das-setup databases அதற்கான SQL-ஐக் காட்டும்</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL கணக்கை மறுக்கிறது: தவறான கடவுச்சொல், அனுமதிக்கப்படாத ஹோஸ்ட், அல்லது உள்ளீடு இல்லாத Secure Vault alias</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>das-setup probe மூலம் கணக்கைச் சோதிக்கவும்; தரவுமூலத்தை cipher-text.properties உடன் ஒப்பிடவும்</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>கணுவிலிருந்து MySQL-ஐ அடைய முடியவில்லை</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>இந்தக் கணுவில் das-setup probe-ஐ இயக்கி, அதன் முகவரி, போர்ட், ஃபயர்வாலைச் சோதிக்கவும்</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>MySQL இயக்கி இல்லை</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>இயக்கி வகுப்புக்குப் பொருந்தும் Connector/J jar-ஐப் பொதியின் README குறிப்பிடும் கோப்புறையில் வைத்து, மீண்டும் தொடங்கவும்</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6767,6 +6727,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>அங்கே “%1” என அமைக்கவும்</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1. அதை %2 இலிருந்து பதிவிறக்கித் திட்டத்தில் உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>இல்லாத jar கோப்புகளை Maven மூலம் பதிவிறக்கிச் சேர்க்கும்</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>விளக்கக்காட்சிக்காக நிகழ்வு ஓட்டத்தை 16:9 இல் வரையும்</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>ஒவ்வொரு ESB கணுவிலும் conf/synapse.properties இல் இந்த வரியை மாற்றவும். பின் ESB-ஐ மறுதொடக்கவும்.</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>Deployment Synchronizer-இன் பயன்பாடு</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 ஒரு தனித்த சேவையகம்</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>கிளஸ்டரை உருவாக்க இரண்டாவது கணுவைச் சேர்க்கவும்</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 கோரத்திற்கு மட்டுமே கணக்கிடப்படும்</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup இந்தச் சேவையகத்தையோ உறுப்பினர் பட்டியல்களையோ மாற்றாது.</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>தரவுத்தள ஹோஸ்ட்</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>தரவுத்தள போர்ட்</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>தரவுத்தளப் பயனர்</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>பதிவிறக்கத்தின் checksum தவறானது</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>Maven மூலம் கிடைக்காது</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>இந்தக் கணினியில் Maven நிறுவப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven தோல்வியடைந்தது. காரணம் அறிய இயக்கவும்: %1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>வெளியீட்டாளர்கள்</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>சேமிப்பகங்கள்</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>பலகைப் பயனர்கள்</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>புதிய கிளஸ்டருக்கு மட்டும் தனித் தரவுத்தளங்களைப் பயன்படுத்தவும்</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup %1 தரவுத்தளங்களை நிர்வகிக்காது</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>அட்டவணைகளை உருவாக்கி இயக்கியைக் கைமுறையாகச் சேர்க்கவும்</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>%1 மட்டுமே பயன்படுத்தப்படும்</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>ஒரு ஹோஸ்ட் அல்லது %1 உள்ள JDBC URL-ஐ உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 சுய கையொப்பச் சான்றிதழ்களை மறுக்கும்</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>JDBC URL-இல் encrypt=true அல்லது encrypt=false சேர்க்கவும்</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 இல் கிளஸ்டரின் உறுப்பினர் அமைப்புகள் இல்லை</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>திட்டம் ஒவ்வொரு கணுவின் அமைப்புகளையும் வைத்திருக்கும். புதிய கணு சேராது.</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>இயங்கும் கணுவிலிருந்து axis2.xml இன் clustering பகுதியை நகலெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>இந்த Oracle பதிப்புக்கு ஓர் அட்டவணைப் பெயர் மிக நீளமானது</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>தரவுத்தளச் சேவையகம் அணுகலை மறுத்தது: பயனர், கடவுச்சொல் அல்லது ஹோஸ்ட் தவறு, அல்லது Secure Vault உள்ளீடு இல்லை</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>README இன்படி இயக்கியின் jar-ஐச் சேர்த்துச் சேவையகத்தை மறுதொடக்கவும்</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>carbon.xml இன் KeyAlias-ஐ keytool -list உடன் ஒப்பிடவும்</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>செயலற்ற கணு தொடங்கும்போது பாதிப்பில்லை</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>சேவையகச் சான்றிதழைக் கிளையண்டின் client-truststore.jks இல் இறக்குமதி செய்யவும்</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>Oracle இன் PROCESSES அளவுருவை அதிகரிக்கவும்</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>இணைப்பின் ஒரு பக்கம் மறுபக்கத்தின் சான்றிதழை நம்பவில்லை</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>Spark நின்றுவிட்டது, எடுத்துக்காட்டாகத் தரவுத்தளச் செயலிழப்புக்குப் பின்</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>JDBC இயக்கி இல்லை</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>கணுவிலிருந்து தரவுத்தளச் சேவையகத்தை அடைய முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>தரவுத்தளச் சேவையகத்தில் இணைப்புகள் மிக அதிகம்</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>carbon.xml இன் விசை alias, keystore இல் இல்லாமல் இருக்கலாம்</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>சேவைப் பெயர் அல்லது SID, Oracle சேவையகத்தில் இல்லை</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>Oracle 12.2 அல்லது பிந்தையதைப் பயன்படுத்தவும்</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6860,6 +6996,96 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>ஒவ்வொரு புதிய கணுவுக்கும் ஒரு பெயர், அல்லது எண் ஏறிச்செல்லும் ஒரு பெயர்.</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>கிளஸ்டர் டொமைன்(&amp;D)</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>கிளஸ்டர் டொமைன் மாற்றம்</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>ஒவ்வொரு கணுவின் axis2.xml-இலும் உள்ள கிளஸ்டரின் டொமைன். வேறு டொமைன் உள்ள கணு தொடங்கும், ஆனால் ஒருபோதும் சேராது.</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>கணுக்கள் ஒரே டொமைனின் உறுப்பினர்களுடன் மட்டுமே சேரும்.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark master-கள்(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>Spark master-கள் மாற்றம்</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.spark.master.count. இத்தனை அனலைசர்கள் இயங்கும்வரை Spark காத்திருக்கும்: எண் மிக அதிகமானால் அது ஒருபோதும் தொடங்காது.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>ஒன்று வேலை செய்யும், மற்றது பொறுப்பேற்கும். அனலைசர்களைவிட master-கள் அதிகமானால் Spark தொடங்காது.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>குறியீட்டு இணைப்பு(&amp;L)</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>குறியீட்டு இணைப்பு மாற்றம்</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.das.symbolic.link. இணைப்பு இல்லாவிட்டால் அல்லது வேறிடத்தைச் சுட்டினால், சேவையகத்தின் நிரலகங்களை Spark கண்டறியாது. எல்லா நிறுவல் கோப்புறைகளின் பாதையும் ஒன்றே என்றால் இதைக் காலியாக விடவும்.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>ஒவ்வொரு கணுவிலும் ஒரே பாதை; ஒவ்வொன்றும் தன் சொந்த நிறுவல் கோப்புறையைச் சுட்டும்.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>நிகழ்வுச் செயலாக்க நிலையைச் சேமி(&amp;E)</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>persistence தேர்வு</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>ரிசீவர்களின் event-processor.xml-இல் persistence-ஐ அமைக்கும். cep_persistence-இல் உள்ள கோப்புகளைச் சேவையகம் ஒருபோதும் நீக்காது.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA பயன்முறை ரிசீவர்கள் மறுதொடக்கத்திற்குப் பின் வினவல்களைத் தொடரும்.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>கடவுச்சொற்களை Secure Vault-இல் வை(&amp;V)</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>Secure Vault தேர்வு</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>உள்ளமைவுக் கோப்புகளில் கடவுச்சொற்களுக்குப் பதிலாக alias-கள் இடம்பெறும். கணுவில் ciphertool.sh இயக்கப்படும்வரை அதன் சேவையகத்தால் அவற்றைப் படிக்க முடியாது.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>அமைவுக் கோப்புகளில் கடவுச்சொற்களை மறையாக்கும். ஒவ்வொரு தொடக்கத்திற்கும் கீஸ்டோர் கடவுச்சொல் தேவை.</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>மொத்தம் %n அனலைசர்</numerusform>
+            <numerusform>மொத்தம் %n அனலைசர்கள்</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7201,6 +7427,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>முழுத் தொகுப்புகள்: தொகுப்பின் zip தேவை</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>கணுக்களுக்கு %1 கூடத் தேவை.</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7335,10 +7565,6 @@ before: %2</source>
         <translation>மாற்றங்களை இன்னும் காட்ட முடியாது</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>தயாரிப்புக்குச் செல்</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>தரவுத்தளங்களுக்குச் செல்</translation>
     </message>
@@ -7396,112 +7622,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>கிளஸ்டரும் Spark-உம்</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>எல்லாக் கணுக்களும் பகிரும் மதிப்புகள்.</translation>
+        <source>Open dashboard</source>
+        <translation>பலகையைத் திற</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>கிளஸ்டர் டொமைன்(&amp;D)</translation>
+        <source>Open console</source>
+        <translation>கன்சோலைத் திற</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>கிளஸ்டர் டொமைன் மாற்றம்</translation>
+        <source>Copy settings for publishers</source>
+        <translation>வெளியீட்டாளர் அமைப்புகளை நகலெடு</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>கணுக்கள் ஒரே டொமைனின் உறுப்பினர்களுடன் மட்டுமே சேரும்.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark master-கள்(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Spark master-கள் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>ஒன்று வேலை செய்யும், மற்றது பொறுப்பேற்கும். அனலைசர்களைவிட master-கள் அதிகமானால் Spark தொடங்காது.</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>குறியீட்டு இணைப்பு(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>குறியீட்டு இணைப்பு மாற்றம்</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>ஒவ்வொரு கணுவிலும் ஒரே பாதை; ஒவ்வொன்றும் தன் சொந்த நிறுவல் கோப்புறையைச் சுட்டும்.</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>நிகழ்வுச் செயலாக்க நிலையைச் சேமி(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>persistence தேர்வு</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA பயன்முறை ரிசீவர்கள் மறுதொடக்கத்திற்குப் பின் வினவல்களைத் தொடரும்.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>கடவுச்சொற்களை Secure Vault-இல் வை(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Secure Vault தேர்வு</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>அமைவுக் கோப்புகளில் கடவுச்சொற்களை மறையாக்கும். ஒவ்வொரு தொடக்கத்திற்கும் கீஸ்டோர் கடவுச்சொல் தேவை.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n Spark master</numerusform>
-            <numerusform>%n Spark master-கள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>டொமைன் ஒவ்வொரு கணுவின் axis2.xml-இலும் இடம்பெறும். வேறு டொமைனின் கணுக்கள் சேராது; எனவே ஒரே பிணையத்தில் இரு கிளஸ்டர்களுக்கு இரு பெயர்கள் தேவை. Spark master-கள் அனலைசர்களே: ஒன்று வேலை செய்யும், மற்றவை காத்திருக்கும். அனலைசர்களைவிட master-கள் அதிகமானால் Spark தொடங்காது. குறியீட்டு இணைப்பு ஒவ்வொரு கணுவிலும் ஒரே பாதையில் இருந்து, அந்தக் கணுவின் நிறுவல் கோப்புறைக்கு இட்டுச் செல்லும்: Spark-இன் executor-கள் அதன் கீழ் உள்ளமைவைப் படிக்கும். DAS 3.1.0 முதல், HA பயன்முறையில் நிகழ்வுச் செயலாக்கம் தன் வினவல்களின் நிலையை வட்டில் வைக்கலாம். Secure Vault-ஐப் பயன்படுத்தினால் கடவுச்சொற்கள் உள்ளமைவுக் கோப்புகளிலிருந்து நீங்கும்: இயக்கக் கையேடு சொல்வதுபோல், முதல் தொடக்கத்திற்கு முன் ciphertool.sh ஒவ்வொரு கணுவிலும் அங்குள்ள கீஸ்டோரால் அவற்றைக் குறியாக்கம் செய்யும்.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>மொத்தம் %n அனலைசர்</numerusform>
-            <numerusform>மொத்தம் %n அனலைசர்கள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>ஒவ்வொரு கணுவின் axis2.xml-இலும் உள்ள கிளஸ்டரின் டொமைன். வேறு டொமைன் உள்ள கணு தொடங்கும், ஆனால் ஒருபோதும் சேராது.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.spark.master.count. இத்தனை அனலைசர்கள் இயங்கும்வரை Spark காத்திருக்கும்: எண் மிக அதிகமானால் அது ஒருபோதும் தொடங்காது.</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.das.symbolic.link. இணைப்பு இல்லாவிட்டால் அல்லது வேறிடத்தைச் சுட்டினால், சேவையகத்தின் நிரலகங்களை Spark கண்டறியாது. எல்லா நிறுவல் கோப்புறைகளின் பாதையும் ஒன்றே என்றால் இதைக் காலியாக விடவும்.</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>ரிசீவர்களின் event-processor.xml-இல் persistence-ஐ அமைக்கும். cep_persistence-இல் உள்ள கோப்புகளைச் சேவையகம் ஒருபோதும் நீக்காது.</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>உள்ளமைவுக் கோப்புகளில் கடவுச்சொற்களுக்குப் பதிலாக alias-கள் இடம்பெறும். கணுவில் ciphertool.sh இயக்கப்படும்வரை அதன் சேவையகத்தால் அவற்றைப் படிக்க முடியாது.</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>user-mgt.xml இன் AdminUser ஆக உள்நுழையவும்: தொடக்கத்தில் admin, கடவுச்சொல் admin.</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7800,13 @@ before: %2</source>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>%1-க்கு %2-இல் சோதிக்கப்பட்டது. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n இணைப்பு தோல்வி</numerusform>
+            <numerusform>%n இணைப்புகள் தோல்வி</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7829,10 +7972,6 @@ before: %2</source>
         <translation>இயக்கி jar-ஐத் தேர்ந்தெடுக்கவும்</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>சேவையகத்தில் எதுவும் மாற்றப்படவில்லை.</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Java காப்பகங்கள் (*.jar)</translation>
     </message>
@@ -7963,6 +8102,187 @@ before: %2</source>
             <numerusform>%n தரவுத்தளத்தை உருவாக்கு(&amp;C)...</numerusform>
             <numerusform>%n தரவுத்தளங்களை உருவாக்கு(&amp;C)...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>சோதனை எதையும் மாற்றாது.</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>காத்திருக்கிறது</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>நடைபெறுகிறது</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>முடிந்தது</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>தவிர்க்கப்பட்டது</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>நிலை</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>கோப்புகள்</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>வரிசைப்படுத்து</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>கணுக்களில் வரிசைப்படுத்தவும், அல்லது வேறொருவர் வரிசைப்படுத்தக் கோப்புகளை உருவாக்கவும்.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2-இல் %1</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1, இன்று %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>தோல்வி</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>வரிசைப்படுத்தவில்லை</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>வரிசைப்படுத்தல் நடைபெறுகிறது</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>%1 கடவுச்சொல்லை உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>%1 கடவுச்சொற்களை உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>இந்தக் கணினியில் DAS Setup நிறுவல் கோப்புறைகளை நேரடியாக மாற்றி, காப்புப்பிரதியை வைக்கும். எல்லாக் கணுக்களும் மாறும், அல்லது எதுவும் மாறாது. கணுப் பொதி என்பது மாறிய கோப்புகள், அவற்றை வரிசைப்படுத்தும் நிரல், முந்தையவற்றை மீட்டமைக்கும் நிரல் கொண்ட zip. cluster கோப்புறையில் கையேடும் SQL-உம் உள்ளன. பொதிகளில் கடவுச்சொற்கள் இருப்பதால் நீங்கள் மட்டுமே படிக்க முடியும்.</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Subversion கடவுச்சொல்(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>காட்டு(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>அடுத்து(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>மூடு(&amp;C)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>திட்டத்தில் %n பிழையைச் சரிசெய்க</numerusform>
+            <numerusform>திட்டத்தில் %n பிழைகளைச் சரிசெய்க</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>&amp;%1 கடவுச்சொல்</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>வரிசைப்படுத்தத் திட்டத்தில் %n பிழையைச் சரிசெய்க</numerusform>
+            <numerusform>வரிசைப்படுத்தத் திட்டத்தில் %n பிழைகளைச் சரிசெய்க</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>Ansible-க்கான பிளேபுக்குகளாக(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>SSH வழியாக, இந்தக் கணினியின் Ansible எல்லாக் கணுக்களையும் அமைக்கும் அல்லது எதையும் அமைக்காது; பிறகு வரிசைப்படி தொடங்கும். உங்கள் SSH சாவிகளால் உள்நுழையும். எப்போது வேண்டுமானாலும் நிறுத்தித் தொடரலாம்.</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>பக்கம் காட்டுபவை</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>காப்புப்பிரதிகள்</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>புதுப்பித்த நிலை</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>காப்புப்பிரதிகள் (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>கோப்புறையைத் திற(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>பட்டியலை நகலெடு(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>நிறுத்து(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>முன்னேற்றம்</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>நிறுத்தினால், தொடங்கியது எதுவும் எஞ்சி இருக்காது.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>ரத்துசெய்</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>வரிசைப்படுத்தலின்போது DAS Setup மூடப்பட்டது</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>தற்போதைய படி தானே முடியும்; சில நிமிடங்கள் ஆகலாம். பிறகு தொடர மீண்டும் வரிசைப்படுத்தவும்.</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>%1-ஐத் திற(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>பின்னர்(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8206,6 +8526,10 @@ before: %2</source>
         <source>R&amp;eport as PDF...</source>
         <translation>அறிக்கை, PDF ஆக(&amp;E)...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>&amp;16:9 PNG, விளக்கக்காட்சிக்கு...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8383,39 +8707,6 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>தீர்ந்தது: %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>மேலும் %n</numerusform>
-            <numerusform>மேலும் %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n சிக்கல்</numerusform>
-            <numerusform>%n சிக்கல்கள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>இந்தப் பக்கத்தின் சிக்கல்கள்</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1, %2-இல் முதலாவது</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>சிக்கல்கள்</translation>
     </message>
 </context>
 <context>
@@ -8861,6 +9152,135 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n குறிப்பு</numerusform>
+            <numerusform>%n குறிப்புகள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>சிக்கல்கள் இல்லை</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>இறக்குமதி முடிவுகள்</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>அனைத்தையும் நகலெடு(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>மூடு</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>டோபாலஜியைக் காட்டு(&amp;T)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>%n கணு இறக்குமதியானது</numerusform>
+            <numerusform>%n கணுக்கள் இறக்குமதியாயின</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1. திட்டத்தைச் சரிபார்த்துச் சேமிக்கவும்.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup இந்த அமைப்புகளை நிர்வகிக்காது; ஒருபோதும் மாற்றாது.</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>அமைப்பு</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>மதிப்பு</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>இடம்</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>கோப்பு</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>நிர்வகிக்கப்படாதவை (%1)</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>திட்டத்தில் எடுத்தவை (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>மேலும் %n</numerusform>
+            <numerusform>மேலும் %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n சிக்கல்</numerusform>
+            <numerusform>%n சிக்கல்கள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>இந்தப் பக்கத்தின் சிக்கல்கள்</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1, %2-இல் முதலாவது</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>சிக்கல்கள்</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>இந்த jar கோப்புகளைப் பதிவிறக்கங்கள் கோப்புறையில் சேமிக்கவும்</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>உலாவியில் திற(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>ரத்துசெய்</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>jar பதிவிறக்கம்</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>ரத்துசெய் (%1/%2)</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>jar பதிவிறக்கு</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9122,73 +9542,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>கையேடு</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>முழு இயக்கக் கையேட்டையும் நகலெடு</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>அச்சிடு(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>இவ்வாறு சேமி(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>தொடக்கக் கட்டளைகளைக் காண கணுக்களைச் சேர்க்கவும்.</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>தொடக்கக் கட்டளைகளைக் காண தயாரிப்பைத் தேர்ந்தெடுக்கவும்.</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>கணுக்களைச் சேர்(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>தயாரிப்பைத் தேர்ந்தெடு(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>இயக்கக் கையேட்டைச் சேமி</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>இயக்கக் கையேடு சேமிக்கப்படவில்லை</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>கிளஸ்டரை நிறுவித் தொடங்குவதற்கான படிகள்.</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>கையேட்டை நகலெடு(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>%2-இல் %1 முடிந்தன</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>இவை இயக்கக் கையேட்டின் கட்டளைகள், அவற்றின் வரிசையில், இந்தத் திட்டத்தின் மதிப்புகளுடன். DAS Setup அவற்றில் எதையும் இயக்காது. ஒன்றை நகலெடுத்து, அதனருகில் குறிப்பிட்ட கணுவில் இயக்கி, அது முடிந்ததும் தொடரவும். வரிசை முக்கியம்: முதல் கணுவுக்கு முன் அட்டவணைகளும் Hadoop-உம் தயாராக வேண்டும்; ஒரே பங்குடைய கணுக்கள் ஒன்றாகத் தொடங்கும். குறியிட்டவை திட்டத்துடன் அப்படியே இருக்கும். முழு உரையும் பொதிகளின் cluster/RUNBOOK.md-இலும் உள்ளது.</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>தேவையில்லை</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9287,6 +9640,103 @@ before: %2</source>
             <numerusform>%n கணு மாற்றம்</numerusform>
             <numerusform>%n கணுக்கள் மாற்றம்</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>கணுக்கள் சரிபார்க்கப்படுகின்றன</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>கணுக்களைச் சரிபார்க்க முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>ஹோஸ்ட் சாவிகளை ஒப்பிட்டு நம்பவும்</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>%n கணுவை அடைய முடியவில்லை</numerusform>
+            <numerusform>%n கணுக்களை அடைய முடியவில்லை</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>%n கணு சரிபார்க்கப்படுகிறது</numerusform>
+            <numerusform>%n கணுக்கள் சரிபார்க்கப்படுகின்றன</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>ஒவ்வொரு கணுவின் தேவைகளையும் இணைப்புகளையும் சரிபார்க்கும். எதுவும் மாறாது.</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>மீண்டும் பார்(&amp;L)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>%n அறியாத ஹோஸ்ட் சாவி</numerusform>
+            <numerusform>%n அறியாத ஹோஸ்ட் சாவிகள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>அட்டவணையின் கைரேகைகளை ஹோஸ்ட்களுடையவற்றோடு ஒப்பிடவும்.</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>அவற்றை நம்பு(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>அந்தக் கணுக்களைத் தவிர்(&amp;O)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n கணுவில் சிக்கல்கள் உள்ளன</numerusform>
+            <numerusform>%n கணுக்களில் சிக்கல்கள் உள்ளன</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>விவரங்களுக்கு ஒரு கணுவைத் தேர்ந்தெடுத்து Enter அழுத்தவும்.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n கணு தயார்</numerusform>
+            <numerusform>%n கணுக்கள் தயார்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>சேவையகங்கள் குழு குழுவாக, முந்தைய குழு சேர்ந்ததும் தொடங்கும்.</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>அதற்குச் சுமார் %n நிமிடம் ஆகும்.</numerusform>
+            <numerusform>அதற்குச் சுமார் %n நிமிடங்கள் ஆகும்.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>தொடரக் கணுக்களைச் சரிபார்க்கவும்</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>கணுக்கள் சரிபார்க்கப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>கணுக்களைச் சரிபார்(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -9483,53 +9933,120 @@ before: %2</source>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>இந்தக் கணினி பெயர்களை அறியுமா என்பது (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>பக்கம் காட்டுபவை</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>கணுக்கள்</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>மேம்பட்டவை</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>தயாரிப்புத் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>வேறு பதிப்பின் தொகுப்பு</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>தொகுப்பின் பதிப்பு தெரியவில்லை</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>ஆதரிக்கப்படாத தொகுப்பு</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>தொகுப்பைப் படிக்க முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>தொகுப்பு காணப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>தயாரிப்புத் தொகுப்பு படிக்கப்படுகிறது</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>திட்டமிட்ட பதிப்பின் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>தொகுப்பின் பதிப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>ஆதரவுள்ள தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>வேறு தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>பதிவிறக்கியபடியே தயாரிப்புத் தொகுப்பு, கணுக்களில் இயங்கும் பதிப்பில்.</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>WSO2 இன் zip அல்லது கோப்புறை</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>தயாரிப்புத் தொகுப்பு(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>zip-ஐத் தேர்ந்தெடு(&amp;Z)...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>கோப்புறை...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>மாதிரி</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>தயாரிப்புத் தொகுப்பு இல்லாமல் DAS Setup-ஐ முயல, மாதிரித் தொகுப்பைப் பயன்படுத்தவும்.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>தயாரிப்புத் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Zip கோப்புகள் (*.zip);;எல்லாக் கோப்புகளும் (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>தயாரிப்புத் தொகுப்பின் கோப்புறையைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>மாதிரித் தொகுப்பு எழுதப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>தயாரிப்புத் தொகுப்புத் தேர்வு</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>அறியப்பட்டது</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>விரித்த கோப்புறை</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>%1 அளவுள்ள zip</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>; kernel %1, analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>உள்ளடக்கம்</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>MySQL இயக்கி</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>தொகுப்பில் இல்லை, “தரவுத்தளங்கள்” பக்கத்தில் தேர்ந்தெடுக்கப்பட்டது</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>SVN கிளையன்ட் நூலகங்கள்</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>தொகுப்பில் இல்லை, “Deployment Synchronizer” பக்கத்தில் தேர்ந்தெடுக்கப்பட்டது</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>அறிய உதவியது</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>ஒரு கணுவில் மாறும் கோப்புகள்</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>%1 வரை</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1-ஐ தயாரிப்புத் தொகுப்பாகப் பயன்படுத்த முடியாது</translation>
@@ -9551,30 +10068,6 @@ before: %2</source>
         <translation>bin/version.txt மூலம் அறியப்பட்டது. %1.</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>நிகழ்வுகள் HBase அல்லது MySQL-க்கும், சுட்டுக் கோப்புகள் HDFS-க்கும் செல்லும்.</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>நிகழ்வுகள் HBase அல்லது MySQL-இல் சேமிக்கப்படும். குறியீட்டுக் கோப்புகள் இன்டெக்சர்களில் இருக்கும்.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>நிகழ்வுச் செயலாக்கம் ரிசீவர்களில் HA பயன்முறையில் இயங்கும். அதன் போர்ட்கள் 11224, 10005 போர்ட் ஆஃப்செட்டுக்கு ஏற்ப மாறும்.</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>நிகழ்வுச் செயலாக்கம் ரிசீவர்களில் HA பயன்முறையில் இயங்கும். இந்தப் பதிப்பில் அதன் மூன்று போர்ட்களும் போர்ட் ஆஃப்செட்டுக்கு ஏற்ப மாறாது.</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>திட்டமிட்ட பணிகள் அவற்றின் task server-களுக்காகக் காத்திருக்கும்: ஒரே பங்கின் கணுக்கள் ஒன்றாகத் தொடங்கும்.</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7, 8-க்குக் கூடுதல் படி தேவை; கையேட்டில் உள்ளது.</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>இந்தத் தொகுப்பு எந்தப் பதிப்பு?</translation>
     </message>
@@ -9582,17 +10075,9 @@ before: %2</source>
         <source>Its files match several versions.</source>
         <translation>அதன் கோப்புகள் பல பதிப்புகளுக்குப் பொருந்துகின்றன.</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>அதன் மற்றக் கோப்புகள்; bin/version.txt பதிப்பைத் தெரிவிக்கவில்லை</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1, analytics profile</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>%1-ஐப் படிக்கிறது</translation>
@@ -9612,14 +10097,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1-ஐப் பயன்படுத்து(&amp;U)</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>இந்தப் பதிப்பு கொண்டுவருவது</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>ஆதரிக்கப்படும் தொகுப்புகள்</translation>
     </message>
 </context>
 <context>
@@ -9942,123 +10419,8 @@ before: %2</source>
         <translation>கணுக்களில் உள்ள பதிப்பு.</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>அல்லது</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>தொகுப்பிலிருந்து படி(&amp;P)...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>தயாரிப்புத் தேர்வு</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>தயாரிப்பு</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>WSO2-இன் zip அல்லது கோப்புறை.</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>வேறு பதிப்பின் தொகுப்பு</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>ஆதரிக்கப்படாத தொகுப்பு</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>தொகுப்பைப் படிக்க முடியவில்லை</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>தொகுப்பு காணப்படவில்லை</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>தயாரிப்புத் தொகுப்பு படிக்கப்படுகிறது</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>திட்டமிட்ட பதிப்பின் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>ஆதரவுள்ள தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>வேறு தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>பதிவிறக்கிய தொகுப்பின் zip-ஐ, அல்லது அது விரிக்கப்பட்ட கோப்புறையை உள்ளிடவும். அது படிக்கப்படும், ஒருபோதும் மாற்றப்படாது. அது எந்தத் தயாரிப்பு என்பதை bin/version.txt சொல்கிறது; பொதிகள் எந்தக் கோப்புகளை மாற்றும் என்பதை அதுவே தீர்மானிக்கிறது. ஏற்கெனவே தொடங்கப்பட்ட தொகுப்பில் அந்த இயக்கத்தின் தரவு இருக்கும்; எடுத்துக்காட்டாக எல்லாக் கணுக்களும் பகிர நேரும் கணு id. தொகுப்பு இல்லாமல் ஒரு பதிப்புக்குத் திட்டமிடலாம்; பொதிகளுக்குத் தொகுப்பு தேவை.</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>தயாரிப்புத் தொகுப்பு(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>zip அல்லது பிரித்த கோப்புறையைத் தேர்ந்தெடுக்கவும், அல்லது இந்தப் பக்கத்தில் விடவும்.</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>zip-ஐத் தேர்ந்தெடு(&amp;Z)...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>கோப்புறையைத் தேர்ந்தெடு(&amp;F)...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>மாதிரித் தொகுப்பைப் பயன்படுத்து(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>தயாரிப்புத் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip கோப்புகள் (*.zip);;எல்லாக் கோப்புகளும் (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>தயாரிப்புத் தொகுப்பின் கோப்புறையைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>மாதிரித் தொகுப்பு எழுதப்படவில்லை</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>தயாரிப்புத் தொகுப்புத் தேர்வு</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>அறியப்பட்டது</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>பதிவிறக்கியபடியே தயாரிப்புத் தொகுப்பு, கணுக்களில் இயங்கும் பதிப்பில்.</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>தொகுப்பின் பதிப்பு தெரியவில்லை</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>தொகுப்பின் பதிப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>தயாரிப்புத் தொகுப்பு இல்லாமல் DAS Setup-ஐ முயல, மாதிரித் தொகுப்பைப் பயன்படுத்தவும்.</translation>
     </message>
 </context>
 <context>
@@ -10139,75 +10501,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n குறிப்பு</numerusform>
-            <numerusform>%n குறிப்புகள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>சிக்கல்கள் இல்லை</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>இறக்குமதி முடிவுகள்</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>அனைத்தையும் நகலெடு(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>மூடு</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>டோபாலஜியைக் காட்டு(&amp;T)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>%n கணு இறக்குமதியானது</numerusform>
-            <numerusform>%n கணுக்கள் இறக்குமதியாயின</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1. திட்டத்தைச் சரிபார்த்துச் சேமிக்கவும்.</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup இந்த அமைப்புகளை நிர்வகிக்காது; ஒருபோதும் மாற்றாது.</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>அமைப்பு</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>மதிப்பு</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>இடம்</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>கோப்பு</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>நிர்வகிக்கப்படாதவை (%1)</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>திட்டத்தில் எடுத்தவை (%1)</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10265,88 +10558,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>கணுக்கள் சரிபார்க்கப்படுகின்றன</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>கணுக்களைச் சரிபார்க்க முடியவில்லை</translation>
+        <source>Changes in the file</source>
+        <translation>கோப்பின் வேறுபாடு</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>ஹோஸ்ட் சாவிகளை ஒப்பிட்டு நம்பவும்</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n கணுவை அடைய முடியவில்லை</numerusform>
-            <numerusform>%n கணுக்களை அடைய முடியவில்லை</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>%n கணு சரிபார்க்கப்படுகிறது</numerusform>
-            <numerusform>%n கணுக்கள் சரிபார்க்கப்படுகின்றன</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>கோப்புகள்</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>ஒவ்வொரு கணுவின் தேவைகளையும் இணைப்புகளையும் சரிபார்க்கும். எதுவும் மாறாது.</translation>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>மீண்டும் பார்(&amp;L)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n அறியாத ஹோஸ்ட் சாவி</numerusform>
-            <numerusform>%n அறியாத ஹோஸ்ட் சாவிகள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>அட்டவணையின் கைரேகைகளை ஹோஸ்ட்களுடையவற்றோடு ஒப்பிடவும்.</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>அவற்றை நம்பு(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>அந்தக் கணுக்களைத் தவிர்(&amp;O)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n கணுவில் சிக்கல்கள் உள்ளன</numerusform>
-            <numerusform>%n கணுக்களில் சிக்கல்கள் உள்ளன</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>விவரங்களுக்கு ஒரு கணுவைத் தேர்ந்தெடுத்து Enter அழுத்தவும்.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n கணு தயார்</numerusform>
-            <numerusform>%n கணுக்கள் தயார்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>சேவையகங்கள் குழு குழுவாக, முந்தைய குழு சேர்ந்ததும் தொடங்கும்.</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>அதற்குச் சுமார் %n நிமிடம் ஆகும்.</numerusform>
-            <numerusform>அதற்குச் சுமார் %n நிமிடங்கள் ஆகும்.</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>இந்தக் கோப்பு உரை அல்ல: இது முழுமையாக மாற்றீடு செய்யப்படும்.</translation>
     </message>
 </context>
 <context>
@@ -10677,22 +10904,70 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>வரிசைப்படுத்தலின்போது DAS Setup மூடப்பட்டது</translation>
+        <source>Runbook</source>
+        <translation>கையேடு</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>தற்போதைய படி தானே முடியும்; சில நிமிடங்கள் ஆகலாம். பிறகு தொடர மீண்டும் வரிசைப்படுத்தவும்.</translation>
+        <source>Copy the whole runbook</source>
+        <translation>முழு இயக்கக் கையேட்டையும் நகலெடு</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>%1-ஐத் திற(&amp;O)</translation>
+        <source>&amp;Print...</source>
+        <translation>அச்சிடு(&amp;P)...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>பின்னர்(&amp;L)</translation>
+        <source>&amp;Save as...</source>
+        <translation>இவ்வாறு சேமி(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>தொடக்கக் கட்டளைகளைக் காண கணுக்களைச் சேர்க்கவும்.</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>தொடக்கக் கட்டளைகளைக் காண தயாரிப்பைத் தேர்ந்தெடுக்கவும்.</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>கணுக்களைச் சேர்(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>தயாரிப்பைத் தேர்ந்தெடு(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>இயக்கக் கையேட்டைச் சேமி</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>இயக்கக் கையேடு சேமிக்கப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>கிளஸ்டரை நிறுவித் தொடங்குவதற்கான படிகள்.</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>கையேட்டை நகலெடு(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>%2-இல் %1 முடிந்தன</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>இவை இயக்கக் கையேட்டின் கட்டளைகள், அவற்றின் வரிசையில், இந்தத் திட்டத்தின் மதிப்புகளுடன். DAS Setup அவற்றில் எதையும் இயக்காது. ஒன்றை நகலெடுத்து, அதனருகில் குறிப்பிட்ட கணுவில் இயக்கி, அது முடிந்ததும் தொடரவும். வரிசை முக்கியம்: முதல் கணுவுக்கு முன் அட்டவணைகளும் Hadoop-உம் தயாராக வேண்டும்; ஒரே பங்குடைய கணுக்கள் ஒன்றாகத் தொடங்கும். குறியிட்டவை திட்டத்துடன் அப்படியே இருக்கும். முழு உரையும் பொதிகளின் cluster/RUNBOOK.md-இலும் உள்ளது.</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>தேவையில்லை</translation>
     </message>
 </context>
 <context>
@@ -11052,16 +11327,12 @@ before: %2</source>
         <translation>அல்லது இருக்கும் திட்டம் அல்லது கிளஸ்டரிலிருந்து தொடங்கவும்</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>தயாரிப்புத் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip கோப்புகள் (*.zip);;எல்லாக் கோப்புகளும் (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 இந்த வரிசைப்படுத்தல் வடிவத்தை ஆதரிக்காது.</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>பதிவிறக்கிய தொகுப்பின் zip-ஐ, அல்லது அது விரிக்கப்பட்ட கோப்புறையை உள்ளிடவும். அது படிக்கப்படும், ஒருபோதும் மாற்றப்படாது. அது எந்தத் தயாரிப்பு என்பதை bin/version.txt சொல்கிறது; பொதிகள் எந்தக் கோப்புகளை மாற்றும் என்பதை அதுவே தீர்மானிக்கிறது. ஏற்கெனவே தொடங்கப்பட்ட தொகுப்பில் அந்த இயக்கத்தின் தரவு இருக்கும்; எடுத்துக்காட்டாக எல்லாக் கணுக்களும் பகிர நேரும் கணு id. தொகுப்பு இல்லாமல் ஒரு பதிப்புக்குத் திட்டமிடலாம்; பொதிகளுக்குத் தொகுப்பு தேவை.</translation>
     </message>
 </context>
 <context>
@@ -11364,25 +11635,6 @@ Drop the log on the row of its node.</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>கோப்பின் வேறுபாடு</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>கோப்புகள்</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>இந்தக் கோப்பு உரை அல்ல: இது முழுமையாக மாற்றீடு செய்யப்படும்.</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11414,163 +11666,9 @@ Drop the log on the row of its node.</source>
             <numerusform>தொடர %n பிழைகளைச் சரிசெய்க</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>காத்திருக்கிறது</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>நடைபெறுகிறது</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>முடிந்தது</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>தவிர்க்கப்பட்டது</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>நிலை</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>கோப்புகள்</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>வரிசைப்படுத்து</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>கணுக்களில் வரிசைப்படுத்தவும், அல்லது வேறொருவர் வரிசைப்படுத்தக் கோப்புகளை உருவாக்கவும்.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2-இல் %1</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1, இன்று %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>தோல்வி</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>வரிசைப்படுத்தவில்லை</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>வரிசைப்படுத்தல் நடைபெறுகிறது</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>%1 கடவுச்சொல்லை உள்ளிடவும்</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>%1 கடவுச்சொற்களை உள்ளிடவும்</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>இந்தக் கணினியில் DAS Setup நிறுவல் கோப்புறைகளை நேரடியாக மாற்றி, காப்புப்பிரதியை வைக்கும். எல்லாக் கணுக்களும் மாறும், அல்லது எதுவும் மாறாது. கணுப் பொதி என்பது மாறிய கோப்புகள், அவற்றை வரிசைப்படுத்தும் நிரல், முந்தையவற்றை மீட்டமைக்கும் நிரல் கொண்ட zip. cluster கோப்புறையில் கையேடும் SQL-உம் உள்ளன. பொதிகளில் கடவுச்சொற்கள் இருப்பதால் நீங்கள் மட்டுமே படிக்க முடியும்.</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Subversion கடவுச்சொல்(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>காட்டு(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>அடுத்து(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>மூடு(&amp;C)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>திட்டத்தில் %n பிழையைச் சரிசெய்க</numerusform>
-            <numerusform>திட்டத்தில் %n பிழைகளைச் சரிசெய்க</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1 கடவுச்சொல்</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>வரிசைப்படுத்தத் திட்டத்தில் %n பிழையைச் சரிசெய்க</numerusform>
-            <numerusform>வரிசைப்படுத்தத் திட்டத்தில் %n பிழைகளைச் சரிசெய்க</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>Ansible-க்கான பிளேபுக்குகளாக(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>SSH வழியாக, இந்தக் கணினியின் Ansible எல்லாக் கணுக்களையும் அமைக்கும் அல்லது எதையும் அமைக்காது; பிறகு வரிசைப்படி தொடங்கும். உங்கள் SSH சாவிகளால் உள்நுழையும். எப்போது வேண்டுமானாலும் நிறுத்தித் தொடரலாம்.</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>பக்கம் காட்டுபவை</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>காப்புப்பிரதிகள்</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>புதுப்பித்த நிலை</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>காப்புப்பிரதிகள் (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>கோப்புறையைத் திற(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>பட்டியலை நகலெடு(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>நிறுத்து(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>முன்னேற்றம்</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>நிறுத்தினால், தொடங்கியது எதுவும் எஞ்சி இருக்காது.</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>ரத்துசெய்</translation>
+        <source>Review pla&amp;n</source>
+        <translation>மீளாய்வு(&amp;N)</translation>
     </message>
 </context>
 <context>

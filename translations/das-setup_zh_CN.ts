@@ -474,18 +474,6 @@
         <translation>集群域</translation>
     </message>
     <message>
-        <source>the MySQL host</source>
-        <translation>MySQL 主机</translation>
-    </message>
-    <message>
-        <source>the MySQL port</source>
-        <translation>MySQL 端口</translation>
-    </message>
-    <message>
-        <source>the MySQL user</source>
-        <translation>MySQL 用户</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL 选项</translation>
     </message>
@@ -516,10 +504,6 @@
     <message>
         <source>the HDFS data folder</source>
         <translation>HDFS 数据文件夹</translation>
-    </message>
-    <message>
-        <source>Enabled of the deployment synchronizer</source>
-        <translation>部署同步器的 Enabled</translation>
     </message>
     <message>
         <source>the Subversion repository</source>
@@ -652,10 +636,6 @@
     <message>
         <source>It works, but is lost with the node.</source>
         <translation>可以使用，但会随节点一起丢失。</translation>
-    </message>
-    <message>
-        <source>Use a MySQL database</source>
-        <translation>使用 MySQL 数据库</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -3815,10 +3795,6 @@
         <translation>删除并重新创建该数据库，然后按运行手册运行脚本，不使用 -Dsetup</translation>
     </message>
     <message>
-        <source>MySQL has too many connections</source>
-        <translation>MySQL 的连接已用尽</translation>
-    </message>
-    <message>
         <source>Increase max_connections. Each node uses about 50 for each database</source>
         <translation>调高 max_connections：每个节点对每个数据库约打开 50 个连接</translation>
     </message>
@@ -3839,28 +3815,12 @@
         <translation>创建它：das-setup databases 会输出 SQL</translation>
     </message>
     <message>
-        <source>Access denied by MySQL: wrong user, password or host, or a missing Secure Vault entry</source>
-        <translation>MySQL 拒绝该账户：密码错误、不允许从该主机登录，或 Secure Vault 别名没有对应条目</translation>
-    </message>
-    <message>
         <source>Test the connection with das-setup probe. Compare the datasource with cipher-text.properties</source>
         <translation>用 das-setup probe 测试该账户；将数据源与 cipher-text.properties 比较</translation>
     </message>
     <message>
-        <source>MySQL cannot be reached from the node</source>
-        <translation>该节点无法访问 MySQL</translation>
-    </message>
-    <message>
         <source>Check address, port and firewall. Run das-setup probe on this node</source>
         <translation>在该节点上运行 das-setup probe，检查其地址、端口和防火墙</translation>
-    </message>
-    <message>
-        <source>The MySQL driver is missing</source>
-        <translation>缺少 MySQL 驱动程序</translation>
-    </message>
-    <message>
-        <source>Add the Connector/J jar, as described in the bundle&apos;s README, then restart the server</source>
-        <translation>将与驱动程序类相符的 Connector/J jar 放入部署包 README 所指定的文件夹，然后重新启动</translation>
     </message>
     <message>
         <source>A statement of a database script failed</source>
@@ -6762,6 +6722,182 @@
         <source>Set &quot;%1&quot; there</source>
         <translation>请在那里设置“%1”</translation>
     </message>
+    <message>
+        <source>%1. Download it from %2, and enter it in the plan</source>
+        <translation>%1。请从 %2 下载并填入方案</translation>
+    </message>
+    <message>
+        <source>Downloads missing jars with Maven and includes them</source>
+        <translation>用 Maven 下载缺少的 jar 并将其包含在内</translation>
+    </message>
+    <message>
+        <source>Draws the flow of events in 16:9, for a presentation</source>
+        <translation>以 16:9 绘制事件流，用于演示</translation>
+    </message>
+    <message>
+        <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
+        <translation>在每个 ESB 节点上替换 conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>部署同步器的使用</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server</source>
+        <translation>%1 是独立服务器</translation>
+    </message>
+    <message>
+        <source>To create a cluster, add a second node</source>
+        <translation>要创建集群，请添加第二个节点</translation>
+    </message>
+    <message>
+        <source>%1 only counts for the quorum</source>
+        <translation>%1 仅用于仲裁计数</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not change this server or the member lists.</source>
+        <translation>DAS Setup 不会更改此服务器或成员列表。</translation>
+    </message>
+    <message>
+        <source>the database host</source>
+        <translation>数据库主机</translation>
+    </message>
+    <message>
+        <source>the database port</source>
+        <translation>数据库端口</translation>
+    </message>
+    <message>
+        <source>the database user</source>
+        <translation>数据库用户</translation>
+    </message>
+    <message>
+        <source>The download has a wrong checksum</source>
+        <translation>下载文件的校验和错误</translation>
+    </message>
+    <message>
+        <source>Not available through Maven</source>
+        <translation>无法通过 Maven 获取</translation>
+    </message>
+    <message>
+        <source>Maven is not installed on this computer</source>
+        <translation>此计算机未安装 Maven</translation>
+    </message>
+    <message>
+        <source>Maven failed. To see why, run: %1</source>
+        <translation>Maven 失败。要查看原因，请运行：%1</translation>
+    </message>
+    <message>
+        <source>Publishers</source>
+        <translation>发布者</translation>
+    </message>
+    <message>
+        <source>Stores</source>
+        <translation>存储</translation>
+    </message>
+    <message>
+        <source>Dashboard users</source>
+        <translation>仪表板用户</translation>
+    </message>
+    <message>
+        <source>Use separate databases only for a new cluster</source>
+        <translation>仅为新集群使用单独的数据库</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage %1 databases</source>
+        <translation>DAS Setup 不管理 %1 数据库</translation>
+    </message>
+    <message>
+        <source>Create their tables and add their driver by hand</source>
+        <translation>请手动创建表并添加驱动程序</translation>
+    </message>
+    <message>
+        <source>Only %1 would be used</source>
+        <translation>只会使用 %1</translation>
+    </message>
+    <message>
+        <source>Enter one host, or a JDBC URL with %1</source>
+        <translation>请输入一个主机，或含 %1 的 JDBC URL</translation>
+    </message>
+    <message>
+        <source>%1 rejects self-signed certificates</source>
+        <translation>%1 会拒绝自签名证书</translation>
+    </message>
+    <message>
+        <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
+        <translation>请在 JDBC URL 中添加 encrypt=true 或 encrypt=false</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings</source>
+        <translation>%1 缺少集群的成员设置</translation>
+    </message>
+    <message>
+        <source>The plan keeps those of each node. A new node would not join.</source>
+        <translation>方案保留各节点自己的设置。新节点将无法加入。</translation>
+    </message>
+    <message>
+        <source>Copy the clustering section of axis2.xml from a running node</source>
+        <translation>请从运行中的节点复制 axis2.xml 的 clustering 部分</translation>
+    </message>
+    <message>
+        <source>A table name is too long for this version of Oracle</source>
+        <translation>表名对此版本的 Oracle 过长</translation>
+    </message>
+    <message>
+        <source>Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry</source>
+        <translation>数据库服务器拒绝访问：用户、密码或主机错误，或缺少 Secure Vault 条目</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar, as described in the bundle&apos;s README, then restart the server</source>
+        <translation>请按节点包的 README 添加驱动程序 jar，然后重启服务器</translation>
+    </message>
+    <message>
+        <source>Compare KeyAlias in carbon.xml with keytool -list</source>
+        <translation>请将 carbon.xml 中的 KeyAlias 与 keytool -list 比较</translation>
+    </message>
+    <message>
+        <source>Harmless while the passive node starts</source>
+        <translation>被动节点启动期间出现时无害</translation>
+    </message>
+    <message>
+        <source>Import the server&apos;s certificate into the client&apos;s client-truststore.jks</source>
+        <translation>请将服务器证书导入客户端的 client-truststore.jks</translation>
+    </message>
+    <message>
+        <source>Increase Oracle&apos;s parameter PROCESSES</source>
+        <translation>请增大 Oracle 的参数 PROCESSES</translation>
+    </message>
+    <message>
+        <source>One side of a connection does not trust the other&apos;s certificate</source>
+        <translation>连接的一方不信任另一方的证书</translation>
+    </message>
+    <message>
+        <source>Spark has stopped, for example after a database outage</source>
+        <translation>Spark 已停止，例如在数据库中断之后</translation>
+    </message>
+    <message>
+        <source>The JDBC driver is missing</source>
+        <translation>缺少 JDBC 驱动程序</translation>
+    </message>
+    <message>
+        <source>The database server cannot be reached from the node</source>
+        <translation>该节点无法访问数据库服务器</translation>
+    </message>
+    <message>
+        <source>The database server has too many connections</source>
+        <translation>数据库服务器的连接过多</translation>
+    </message>
+    <message>
+        <source>The key alias in carbon.xml may be missing in the keystore</source>
+        <translation>密钥库中可能缺少 carbon.xml 中的密钥别名</translation>
+    </message>
+    <message>
+        <source>The service name or SID does not exist on the Oracle server</source>
+        <translation>Oracle 服务器上不存在该服务名或 SID</translation>
+    </message>
+    <message>
+        <source>Use Oracle 12.2 or later</source>
+        <translation>请使用 Oracle 12.2 或更高版本</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -6854,6 +6990,95 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>为每个新节点各写一个名称，或使用一个递增编号的名称。</translation>
+    </message>
+</context>
+<context>
+    <name>das::AdvancedRows</name>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>集群域(&amp;D)</translation>
+    </message>
+    <message>
+        <source>change of the cluster domain</source>
+        <translation>更改集群域</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>每个节点的 axis2.xml 中的集群域。域不同的节点可以启动，但永远不会加入。</translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>节点只与同一域的成员组成集群。</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark master(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the Spark masters</source>
+        <translation>更改 Spark master</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>分析器的 spark-defaults.conf 中的 carbon.spark.master.count。Spark 会等到有这么多分析器运行；数字过大时永远不会启动。</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>一个工作，另一个负责接管。master 多于分析器时，Spark 无法启动。</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>符号链接(&amp;L)</translation>
+    </message>
+    <message>
+        <source>change of the symbolic link</source>
+        <translation>更改符号链接</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>分析器的 spark-defaults.conf 中的 carbon.das.symbolic.link。如果链接缺失或指向别处，Spark 就找不到服务器的库。如果所有安装目录的路径相同，请留空。</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>在每个节点上路径相同，各自指向自己的安装目录。</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>持久保存事件处理状态(&amp;E)</translation>
+    </message>
+    <message>
+        <source>choice of persistence</source>
+        <translation>选择持久化</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>设置接收器 event-processor.xml 中的持久化。服务器从不删除 cep_persistence 中的文件。</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA 模式下的接收器在重启后继续其查询。</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>将密码保存在 Secure Vault 中(&amp;V)</translation>
+    </message>
+    <message>
+        <source>choice of Secure Vault</source>
+        <translation>选择 Secure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>配置文件中使用别名代替密码。在节点上运行 ciphertool.sh 之前，其服务器无法读取密码。</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>加密配置文件中的密码。每次启动都需要密钥库密码。</translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>共 %n 个分析器</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7184,6 +7409,10 @@
         <source>Include the whole product (requires the pack&apos;s zip)</source>
         <translation>完整安装包：需要安装包的 ZIP</translation>
     </message>
+    <message>
+        <source>The nodes also need %1.</source>
+        <translation>节点还需要 %1。</translation>
+    </message>
 </context>
 <context>
     <name>das::CausesView</name>
@@ -7316,10 +7545,6 @@ before: %2</source>
         <translation>尚无法显示更改</translation>
     </message>
     <message>
-        <source>Go to Product</source>
-        <translation>转到“产品”</translation>
-    </message>
-    <message>
         <source>Go to Databases</source>
         <translation>转到“数据库”</translation>
     </message>
@@ -7377,110 +7602,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ClusterPage</name>
+    <name>das::ClusterAccess</name>
     <message>
-        <source>Cluster and Spark</source>
-        <translation>集群和 Spark</translation>
-    </message>
-    <message>
-        <source>Settings shared by all nodes.</source>
-        <translation>所有节点共享的值。</translation>
+        <source>Open dashboard</source>
+        <translation>打开仪表板</translation>
     </message>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>集群域(&amp;D)</translation>
+        <source>Open console</source>
+        <translation>打开控制台</translation>
     </message>
     <message>
-        <source>change of the cluster domain</source>
-        <translation>更改集群域</translation>
+        <source>Copy settings for publishers</source>
+        <translation>复制发布者设置</translation>
     </message>
     <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>节点只与同一域的成员组成集群。</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark master(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>更改 Spark master</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>一个工作，另一个负责接管。master 多于分析器时，Spark 无法启动。</translation>
-    </message>
-    <message>
-        <source>Symbolic &amp;link</source>
-        <translation>符号链接(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>更改符号链接</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>在每个节点上路径相同，各自指向自己的安装目录。</translation>
-    </message>
-    <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>持久保存事件处理状态(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>选择持久化</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA 模式下的接收器在重启后继续其查询。</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>将密码保存在 Secure Vault 中(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>选择 Secure Vault</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>加密配置文件中的密码。每次启动都需要密钥库密码。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Spark masters</source>
-        <translation>
-            <numerusform>%n 个 Spark master</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All nodes of a cluster have the same domain. Two clusters in one network need different domains. Spark masters run on analyzers: one is active, the others are on standby. With more masters than analyzers, Spark does not start. The symbolic link has the same path on every node and points to the node&apos;s installation folder. From DAS 3.1.0 on, receivers in HA mode can save the state of their queries. With Secure Vault, ciphertool.sh encrypts the passwords on each node before the first start, as described in the runbook.</source>
-        <translation>域会写入每个节点的 axis2.xml。其他域的节点不会加入，因此同一网络中的两个集群需要两个名称。Spark master 是分析器：一个工作，其余等待。master 多于分析器时，Spark 不会启动。符号链接是在每个节点上都相同的路径，指向该节点的安装目录：Spark 的执行器从该链接之下读取配置。从 DAS 3.1.0 起，HA 模式的事件处理可将查询的状态保存到磁盘。使用 Secure Vault 时，配置文件中不再含有密码：首次启动之前，ciphertool.sh 会按运行手册在每个节点上用该处的密钥库加密密码。</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>共 %n 个分析器</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>每个节点的 axis2.xml 中的集群域。域不同的节点可以启动，但永远不会加入。</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>分析器的 spark-defaults.conf 中的 carbon.spark.master.count。Spark 会等到有这么多分析器运行；数字过大时永远不会启动。</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>分析器的 spark-defaults.conf 中的 carbon.das.symbolic.link。如果链接缺失或指向别处，Spark 就找不到服务器的库。如果所有安装目录的路径相同，请留空。</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>设置接收器 event-processor.xml 中的持久化。服务器从不删除 cep_persistence 中的文件。</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>配置文件中使用别名代替密码。在节点上运行 ciphertool.sh 之前，其服务器无法读取密码。</translation>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>请以 user-mgt.xml 中的 AdminUser 登录：初始为 admin，密码为 admin。</translation>
     </message>
 </context>
 <context>
@@ -7641,6 +7778,12 @@ before: %2</source>
     <message>
         <source>Tested at %1 in %2. %3</source>
         <translation>已于 %1 测试，用时 %2。%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n 个连接失败</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7805,10 +7948,6 @@ before: %2</source>
         <translation>选择驱动程序 jar</translation>
     </message>
     <message>
-        <source>Nothing on the server was changed.</source>
-        <translation>未更改服务器上的任何内容。</translation>
-    </message>
-    <message>
         <source>Java archives (*.jar)</source>
         <translation>Java 归档 (*.jar)</translation>
     </message>
@@ -7935,6 +8074,185 @@ before: %2</source>
         <translation>
             <numerusform>创建 %n 个数据库(&amp;C)...</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The test changes nothing.</source>
+        <translation>测试不会更改任何内容。</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployModel</name>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>进行中</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPage</name>
+    <message>
+        <source>Deploy</source>
+        <translation>部署</translation>
+    </message>
+    <message>
+        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
+        <translation>部署到节点，或创建供他人部署的文件。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1, today %2</source>
+        <translation>%1，今天 %2</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Not deployed</source>
+        <translation>未部署</translation>
+    </message>
+    <message>
+        <source>Deployment in progress</source>
+        <translation>正在部署</translation>
+    </message>
+    <message>
+        <source>Enter the %1 password</source>
+        <translation>请输入 %1 的密码</translation>
+    </message>
+    <message>
+        <source>Enter the %1 passwords</source>
+        <translation>请输入 %1 的密码</translation>
+    </message>
+    <message>
+        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
+        <translation>在本机上，DAS Setup 直接更改安装目录并保留备份。要么更改所有节点，要么一个也不更改。节点部署包是一个 zip，包含更改的文件、部署它们的脚本，以及恢复以前文件的脚本。cluster 文件夹包含运行手册和 SQL。部署包含有密码，因此只有您能读取。</translation>
+    </message>
+    <message>
+        <source>S&amp;ubversion password</source>
+        <translation>Subversion 密码(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Show</source>
+        <translation>显示(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>下一步(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Close</source>
+        <translation>关闭(&amp;C)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan</source>
+        <translation>
+            <numerusform>请修复计划中的 %n 个错误</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;%1 password</source>
+        <translation>&amp;%1 密码</translation>
+    </message>
+    <message numerus="yes">
+        <source>Fix %n errors in the plan to deploy it</source>
+        <translation>
+            <numerusform>请修复计划中的 %n 个错误以进行部署</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Create &amp;Ansible playbooks instead</source>
+        <translation>生成 Ansible playbook(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
+        <translation>通过 SSH，本机上的 Ansible 配置所有节点（或一个也不配置），然后按顺序启动它们。它使用您的 SSH 密钥登录。您可以随时停止和继续。</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>页面显示的内容</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>备份</translation>
+    </message>
+    <message>
+        <source>Up to date</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>Backups (%1)</source>
+        <translation>备份 (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployPanel</name>
+    <message>
+        <source>&amp;Open folder</source>
+        <translation>打开文件夹(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Copy &amp;list</source>
+        <translation>复制列表(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeployTarget</name>
+    <message>
+        <source>If you stop, no incomplete files remain.</source>
+        <translation>如果停止，已开始的内容不会残留。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>das::DeploymentState</name>
+    <message>
+        <source>DAS Setup closed during a deployment</source>
+        <translation>DAS Setup 在部署期间关闭</translation>
+    </message>
+    <message>
+        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
+        <translation>当前步骤会自行完成，可能需要几分钟。然后再次部署即可继续。</translation>
+    </message>
+    <message>
+        <source>&amp;Open %1</source>
+        <translation>打开 %1(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Later</source>
+        <translation>稍后(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -8178,6 +8496,10 @@ before: %2</source>
         <source>R&amp;eport as PDF...</source>
         <translation>PDF 报告(&amp;E)...</translation>
     </message>
+    <message>
+        <source>PNG in &amp;16:9, for a presentation...</source>
+        <translation>&amp;16:9 的 PNG，用于演示...</translation>
+    </message>
 </context>
 <context>
     <name>das::DiagramView</name>
@@ -8354,37 +8676,6 @@ before: %2</source>
     <message>
         <source>Solved: %1</source>
         <translation>已解决：%1</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssueStrip</name>
-    <message numerus="yes">
-        <source>%n more</source>
-        <translation>
-            <numerusform>还有 %n 项</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n issues</source>
-        <translation>
-            <numerusform>%n 个问题</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Issues on this page</source>
-        <translation>本页的问题</translation>
-    </message>
-</context>
-<context>
-    <name>das::IssuesView</name>
-    <message>
-        <source>%1, the first of %2</source>
-        <comment>file and line, number of times</comment>
-        <translation>%1，共 %2 次，此为首次</translation>
-    </message>
-    <message>
-        <source>Issues</source>
-        <translation>问题</translation>
     </message>
 </context>
 <context>
@@ -8818,6 +9109,131 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::ImportIssues</name>
+    <message numerus="yes">
+        <source>%n hints</source>
+        <translation>
+            <numerusform>%n 条提示</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>no issues</source>
+        <translation>没有问题</translation>
+    </message>
+    <message>
+        <source>Import results</source>
+        <translation>导入结果</translation>
+    </message>
+    <message>
+        <source>C&amp;opy all</source>
+        <translation>全部复制(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show &amp;topology</source>
+        <translation>显示拓扑(&amp;T)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes imported</source>
+        <translation>
+            <numerusform>已导入 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. Check the plan, then save it.</source>
+        <translation>%1。请检查计划，然后保存。</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not manage these settings and never changes them.</source>
+        <translation>DAS Setup 不管理这些设置，也从不更改它们。</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Where</source>
+        <translation>位置</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Not managed (%1)</source>
+        <translation>未管理（%1）</translation>
+    </message>
+    <message>
+        <source>Imported (%1)</source>
+        <translation>已纳入计划（%1）</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssueStrip</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>还有 %n 项</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n issues</source>
+        <translation>
+            <numerusform>%n 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Issues on this page</source>
+        <translation>本页的问题</translation>
+    </message>
+</context>
+<context>
+    <name>das::IssuesView</name>
+    <message>
+        <source>%1, the first of %2</source>
+        <comment>file and line, number of times</comment>
+        <translation>%1，共 %2 次，此为首次</translation>
+    </message>
+    <message>
+        <source>Issues</source>
+        <translation>问题</translation>
+    </message>
+</context>
+<context>
+    <name>das::JarButton</name>
+    <message>
+        <source>Save these jars in your Downloads folder</source>
+        <translation>请将这些 jar 保存到“下载”文件夹</translation>
+    </message>
+    <message>
+        <source>&amp;Open in browser</source>
+        <translation>在浏览器中打开(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>download of jars</source>
+        <translation>下载 jar</translation>
+    </message>
+    <message>
+        <source>Cancel (%1 of %2 done)</source>
+        <translation>取消（已完成 %1/%2）</translation>
+    </message>
+    <message>
+        <source>Download jars</source>
+        <translation>下载 jar</translation>
+    </message>
+</context>
+<context>
     <name>das::LogRows</name>
     <message>
         <source>%1 and %2 more</source>
@@ -9074,73 +9490,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RunbookPage</name>
-    <message>
-        <source>Runbook</source>
-        <translation>运行手册</translation>
-    </message>
-    <message>
-        <source>Copy the whole runbook</source>
-        <translation>复制整个运行手册</translation>
-    </message>
-    <message>
-        <source>&amp;Print...</source>
-        <translation>打印(&amp;P)...</translation>
-    </message>
-    <message>
-        <source>&amp;Save as...</source>
-        <translation>另存为(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>Add nodes to see their start commands.</source>
-        <translation>添加节点后可看到其启动命令。</translation>
-    </message>
-    <message>
-        <source>Choose a product to see the start commands.</source>
-        <translation>选择产品后可看到启动命令。</translation>
-    </message>
-    <message>
-        <source>Add &amp;nodes</source>
-        <translation>添加节点(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Choose the pro&amp;duct</source>
-        <translation>选择产品(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Save the runbook</source>
-        <translation>保存运行手册</translation>
-    </message>
-    <message>
-        <source>Markdown (*.md)</source>
-        <translation>Markdown (*.md)</translation>
-    </message>
-    <message>
-        <source>The runbook was not saved</source>
-        <translation>未保存运行手册</translation>
-    </message>
-    <message>
-        <source>Steps to install and start the cluster.</source>
-        <translation>安装并启动集群的步骤。</translation>
-    </message>
-    <message>
-        <source>Copy &amp;runbook</source>
-        <translation>复制运行手册(&amp;R)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 done</source>
-        <translation>已完成 %1 / %2</translation>
-    </message>
-    <message>
-        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
-        <translation>这些是运行手册中的命令，按顺序排列，并已填入此计划的值。DAS Setup 不会运行其中任何命令。请复制一条，在其旁边标明的节点上运行，完成后再继续。顺序很重要：表和 Hadoop 先于第一个节点，同一角色的节点一起启动。勾选状态会随计划保留。全文也在部署包的 cluster/RUNBOOK.md 中。</translation>
-    </message>
-    <message>
-        <source>Not needed</source>
-        <translation>不需要</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -9233,6 +9582,97 @@ before: %2</source>
         <translation>
             <numerusform>更改 %n 个节点</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::NodeCheckRun</name>
+    <message>
+        <source>Checking the nodes</source>
+        <translation>正在检查节点</translation>
+    </message>
+    <message>
+        <source>The nodes could not be checked</source>
+        <translation>无法检查节点</translation>
+    </message>
+    <message>
+        <source>Compare and trust the host keys</source>
+        <translation>请核对并信任主机密钥</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes cannot be reached</source>
+        <translation>
+            <numerusform>%n 个节点无法访问</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Checking %n nodes</source>
+        <translation>
+            <numerusform>正在检查 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
+        <translation>检查每个节点的要求和连接。不会更改任何内容。</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k again</source>
+        <translation>重新检查(&amp;L)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys</source>
+        <translation>
+            <numerusform>%n 个未知的主机密钥</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare the fingerprints in the table with those of the hosts.</source>
+        <translation>请将表中的指纹与主机的指纹进行比较。</translation>
+    </message>
+    <message>
+        <source>Tr&amp;ust</source>
+        <translation>信任(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>Skip th&amp;ose nodes</source>
+        <translation>跳过这些节点(&amp;O)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes have issues</source>
+        <translation>
+            <numerusform>%n 个节点有问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select a node and press Enter for details.</source>
+        <translation>选择节点并按 Enter 键查看详细信息。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes are ready</source>
+        <translation>
+            <numerusform>%n 个节点已就绪</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Servers start in groups. Each group starts when the one before has joined.</source>
+        <translation>服务器会逐组启动，前一组加入后才启动下一组。</translation>
+    </message>
+    <message numerus="yes">
+        <source>This takes about %n minutes.</source>
+        <translation>
+            <numerusform>大约需要 %n 分钟。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the nodes to continue</source>
+        <translation>请检查节点以继续</translation>
+    </message>
+    <message>
+        <source>The nodes are not checked</source>
+        <translation>节点未检查</translation>
+    </message>
+    <message>
+        <source>Chec&amp;k nodes</source>
+        <translation>检查节点(&amp;K)</translation>
     </message>
 </context>
 <context>
@@ -9428,53 +9868,120 @@ before: %2</source>
         <source>Test whether this computer resolves the host names (Ctrl+T)</source>
         <translation>本机能否解析这些名称 (Ctrl+T)</translation>
     </message>
+    <message>
+        <source>View</source>
+        <translation>页面显示的内容</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>高级</translation>
+    </message>
+</context>
+<context>
+    <name>das::PackChoice</name>
+    <message>
+        <source>Choose a product pack</source>
+        <translation>请选择产品安装包</translation>
+    </message>
+    <message>
+        <source>Wrong pack version</source>
+        <translation>安装包版本不同</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>安装包版本未知</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>安装包不受支持</translation>
+    </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>安装包无法读取</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>未找到安装包</translation>
+    </message>
+    <message>
+        <source>Reading the product pack</source>
+        <translation>正在读取产品安装包</translation>
+    </message>
+    <message>
+        <source>Choose a pack of the planned version</source>
+        <translation>请选择计划版本的安装包</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>请选择安装包的版本</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>请选择受支持的安装包</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>请选择其他安装包</translation>
+    </message>
+    <message>
+        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
+        <translation>下载的原始产品安装包，版本与节点相同。</translation>
+    </message>
+    <message>
+        <source>The zip or folder from WSO2</source>
+        <translation>WSO2 的 zip 或文件夹</translation>
+    </message>
+    <message>
+        <source>Product &amp;pack</source>
+        <translation>产品安装包(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Choose &amp;zip...</source>
+        <translation>选择 zip(&amp;Z)...</translation>
+    </message>
+    <message>
+        <source>Choose folder...</source>
+        <translation>选择文件夹...</translation>
+    </message>
+    <message>
+        <source>Use sample</source>
+        <translation>使用示例</translation>
+    </message>
+    <message>
+        <source>To try DAS Setup without a product pack, use the sample pack.</source>
+        <translation>如需在没有产品安装包的情况下试用 DAS Setup，请使用示例安装包。</translation>
+    </message>
+    <message>
+        <source>Choose the product pack</source>
+        <translation>选择产品安装包</translation>
+    </message>
+    <message>
+        <source>Zip files (*.zip);;All files (*)</source>
+        <translation>Zip 文件 (*.zip);;所有文件 (*)</translation>
+    </message>
+    <message>
+        <source>Choose the folder of the product pack</source>
+        <translation>选择产品安装包的文件夹</translation>
+    </message>
+    <message>
+        <source>Cannot create the sample pack</source>
+        <translation>未写入示例安装包</translation>
+    </message>
+    <message>
+        <source>choice of the product pack</source>
+        <translation>选择产品安装包</translation>
+    </message>
+    <message>
+        <source>Detected pack</source>
+        <translation>已识别</translation>
+    </message>
 </context>
 <context>
     <name>das::PackInspection</name>
-    <message>
-        <source>unpacked folder</source>
-        <translation>解压后的文件夹</translation>
-    </message>
-    <message>
-        <source>zip, %1</source>
-        <translation>zip 文件，%1</translation>
-    </message>
-    <message>
-        <source>; kernel %1, analytics %2</source>
-        <translation>；kernel %1，analytics %2</translation>
-    </message>
-    <message>
-        <source>Contents</source>
-        <translation>内容</translation>
-    </message>
-    <message>
-        <source>MySQL driver</source>
-        <translation>MySQL 驱动程序</translation>
-    </message>
-    <message>
-        <source>not included; choose it on the Databases page</source>
-        <translation>不在安装包中，在“数据库”页面选择</translation>
-    </message>
-    <message>
-        <source>SVN client libraries</source>
-        <translation>SVN 客户端库</translation>
-    </message>
-    <message>
-        <source>not included; choose them on the Deployment synchronizer page</source>
-        <translation>不在安装包中，在“部署同步器”页面选择</translation>
-    </message>
-    <message>
-        <source>Detected from</source>
-        <translation>识别依据</translation>
-    </message>
-    <message>
-        <source>Files changed per node</source>
-        <translation>每个节点更改的文件</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>最多 %1</translation>
-    </message>
     <message>
         <source>%1 is not a valid product pack</source>
         <translation>%1 不能用作产品安装包</translation>
@@ -9496,30 +10003,6 @@ before: %2</source>
         <translation>根据 bin/version.txt 识别。%1。</translation>
     </message>
     <message>
-        <source>Events are stored in HBase or MySQL, index files in HDFS.</source>
-        <translation>事件存入 HBase 或 MySQL，索引文件存入 HDFS。</translation>
-    </message>
-    <message>
-        <source>Events are stored in HBase or MySQL. Index files stay on the indexers.</source>
-        <translation>事件存储在 HBase 或 MySQL 中。索引文件保留在索引器上。</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. Ports 11224 and 10005 follow the port offset.</source>
-        <translation>事件处理在接收器上以 HA 模式运行。其端口 11224 和 10005 随端口偏移量变化。</translation>
-    </message>
-    <message>
-        <source>Receivers process events in HA mode. The port offset does not apply to the three HA ports.</source>
-        <translation>事件处理在接收器上以 HA 模式运行。在此版本中，其三个端口不随端口偏移量变化。</translation>
-    </message>
-    <message>
-        <source>Nodes of one role start together, because scheduled tasks wait for all of them.</source>
-        <translation>计划任务会等待其任务服务器：同一角色的节点一起启动。</translation>
-    </message>
-    <message>
-        <source>MySQL 5.7 and 8 need an additional step, described in the runbook.</source>
-        <translation>MySQL 5.7 和 8 需要一个额外步骤，见运行手册。</translation>
-    </message>
-    <message>
         <source>Which version is this pack?</source>
         <translation>此安装包是哪个版本？</translation>
     </message>
@@ -9527,17 +10010,9 @@ before: %2</source>
         <source>Its files match several versions.</source>
         <translation>其文件与多个版本匹配。</translation>
     </message>
-    <message>
-        <source>its other files (bin/version.txt contains no version)</source>
-        <translation>其他文件；bin/version.txt 未注明版本</translation>
-    </message>
 </context>
 <context>
     <name>das::PackView</name>
-    <message>
-        <source>%1, analytics profile</source>
-        <translation>%1，analytics profile</translation>
-    </message>
     <message>
         <source>Reading %1</source>
         <translation>正在读取 %1</translation>
@@ -9557,14 +10032,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>使用 %1(&amp;U)</translation>
-    </message>
-    <message>
-        <source>About this version</source>
-        <translation>此版本的特点</translation>
-    </message>
-    <message>
-        <source>Supported packs</source>
-        <translation>受支持的安装包</translation>
     </message>
 </context>
 <context>
@@ -9884,123 +10351,8 @@ before: %2</source>
         <translation>节点上的版本。</translation>
     </message>
     <message>
-        <source>or</source>
-        <translation>或</translation>
-    </message>
-    <message>
-        <source>Detect from product &amp;pack...</source>
-        <translation>从安装包读取(&amp;P)...</translation>
-    </message>
-    <message>
         <source>choice of the product</source>
         <translation>选择产品</translation>
-    </message>
-</context>
-<context>
-    <name>das::ProductPage</name>
-    <message>
-        <source>Product</source>
-        <translation>产品</translation>
-    </message>
-    <message>
-        <source>The zip or folder from WSO2.</source>
-        <translation>来自 WSO2 的 zip 或文件夹。</translation>
-    </message>
-    <message>
-        <source>Wrong pack version</source>
-        <translation>安装包版本不同</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>安装包不受支持</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>安装包无法读取</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>未找到安装包</translation>
-    </message>
-    <message>
-        <source>Reading the product pack</source>
-        <translation>正在读取产品安装包</translation>
-    </message>
-    <message>
-        <source>Choose a pack of the planned version</source>
-        <translation>请选择计划版本的安装包</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>请选择受支持的安装包</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>请选择其他安装包</translation>
-    </message>
-    <message>
-        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
-        <translation>输入下载的安装包 zip，或其解压后的文件夹。它只会被读取，绝不会被更改。bin/version.txt 说明它是哪种产品，由此决定部署包更改哪些文件。启动过的安装包含有那次运行的数据，例如会被所有节点共用的节点 ID。没有安装包时，可以针对某个版本制定计划；制作部署包则需要安装包。</translation>
-    </message>
-    <message>
-        <source>Product &amp;pack</source>
-        <translation>产品安装包(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Choose a zip or an unpacked folder, or drop it on this page.</source>
-        <translation>选择 zip 或已解压的文件夹，或将其拖放到此页。</translation>
-    </message>
-    <message>
-        <source>Choose &amp;zip...</source>
-        <translation>选择 zip(&amp;Z)...</translation>
-    </message>
-    <message>
-        <source>Choose &amp;folder...</source>
-        <translation>选择文件夹(&amp;F)...</translation>
-    </message>
-    <message>
-        <source>Use the &amp;sample pack</source>
-        <translation>使用示例安装包(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Choose the product pack</source>
-        <translation>选择产品安装包</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip 文件 (*.zip);;所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the product pack</source>
-        <translation>选择产品安装包的文件夹</translation>
-    </message>
-    <message>
-        <source>Cannot create the sample pack</source>
-        <translation>未写入示例安装包</translation>
-    </message>
-    <message>
-        <source>choice of the product pack</source>
-        <translation>选择产品安装包</translation>
-    </message>
-    <message>
-        <source>Detected pack</source>
-        <translation>已识别</translation>
-    </message>
-    <message>
-        <source>The product pack as downloaded, in the version that runs on the nodes.</source>
-        <translation>下载的原始产品安装包，版本与节点相同。</translation>
-    </message>
-    <message>
-        <source>Unknown pack version</source>
-        <translation>安装包版本未知</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>请选择安装包的版本</translation>
-    </message>
-    <message>
-        <source>To try DAS Setup without a product pack, use the sample pack.</source>
-        <translation>如需在没有产品安装包的情况下试用 DAS Setup，请使用示例安装包。</translation>
     </message>
 </context>
 <context>
@@ -10080,73 +10432,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ImportIssues</name>
-    <message numerus="yes">
-        <source>%n hints</source>
-        <translation>
-            <numerusform>%n 条提示</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>no issues</source>
-        <translation>没有问题</translation>
-    </message>
-    <message>
-        <source>Import results</source>
-        <translation>导入结果</translation>
-    </message>
-    <message>
-        <source>C&amp;opy all</source>
-        <translation>全部复制(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Show &amp;topology</source>
-        <translation>显示拓扑(&amp;T)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes imported</source>
-        <translation>
-            <numerusform>已导入 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1. Check the plan, then save it.</source>
-        <translation>%1。请检查计划，然后保存。</translation>
-    </message>
-    <message>
-        <source>DAS Setup does not manage these settings and never changes them.</source>
-        <translation>DAS Setup 不管理这些设置，也从不更改它们。</translation>
-    </message>
-    <message>
-        <source>Setting</source>
-        <translation>设置</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>Where</source>
-        <translation>位置</translation>
-    </message>
-    <message>
-        <source>File</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>Not managed (%1)</source>
-        <translation>未管理（%1）</translation>
-    </message>
-    <message>
-        <source>Imported (%1)</source>
-        <translation>已纳入计划（%1）</translation>
-    </message>
-</context>
-<context>
     <name>das::RecentPlans</name>
     <message>
         <source>today %1</source>
@@ -10204,82 +10489,22 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::NodeCheckRun</name>
+    <name>das::RestorePreview</name>
     <message>
-        <source>Checking the nodes</source>
-        <translation>正在检查节点</translation>
-    </message>
-    <message>
-        <source>The nodes could not be checked</source>
-        <translation>无法检查节点</translation>
+        <source>Changes in the file</source>
+        <translation>文件差异</translation>
     </message>
     <message>
-        <source>Compare and trust the host keys</source>
-        <translation>请核对并信任主机密钥</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes cannot be reached</source>
-        <translation>
-            <numerusform>%n 个节点无法访问</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Checking %n nodes</source>
-        <translation>
-            <numerusform>正在检查 %n 个节点</numerusform>
-        </translation>
+        <source>Files</source>
+        <translation>文件</translation>
     </message>
     <message>
-        <source>Checks the requirements and connections of each node. Nothing is changed.</source>
-        <translation>检查每个节点的要求和连接。不会更改任何内容。</translation>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
     <message>
-        <source>Chec&amp;k again</source>
-        <translation>重新检查(&amp;L)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unknown host keys</source>
-        <translation>
-            <numerusform>%n 个未知的主机密钥</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare the fingerprints in the table with those of the hosts.</source>
-        <translation>请将表中的指纹与主机的指纹进行比较。</translation>
-    </message>
-    <message>
-        <source>Tr&amp;ust</source>
-        <translation>信任(&amp;Y)</translation>
-    </message>
-    <message>
-        <source>Skip th&amp;ose nodes</source>
-        <translation>跳过这些节点(&amp;O)</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes have issues</source>
-        <translation>
-            <numerusform>%n 个节点有问题</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Select a node and press Enter for details.</source>
-        <translation>选择节点并按 Enter 键查看详细信息。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes are ready</source>
-        <translation>
-            <numerusform>%n 个节点已就绪</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Servers start in groups. Each group starts when the one before has joined.</source>
-        <translation>服务器会逐组启动，前一组加入后才启动下一组。</translation>
-    </message>
-    <message numerus="yes">
-        <source>This takes about %n minutes.</source>
-        <translation>
-            <numerusform>大约需要 %n 分钟。</numerusform>
-        </translation>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>此文件不是文本：将整体替换。</translation>
     </message>
 </context>
 <context>
@@ -10599,22 +10824,70 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::DeploymentState</name>
+    <name>das::RunbookPage</name>
     <message>
-        <source>DAS Setup closed during a deployment</source>
-        <translation>DAS Setup 在部署期间关闭</translation>
+        <source>Runbook</source>
+        <translation>运行手册</translation>
     </message>
     <message>
-        <source>The current step finishes by itself, which can take some minutes. Then deploy again to resume.</source>
-        <translation>当前步骤会自行完成，可能需要几分钟。然后再次部署即可继续。</translation>
+        <source>Copy the whole runbook</source>
+        <translation>复制整个运行手册</translation>
     </message>
     <message>
-        <source>&amp;Open %1</source>
-        <translation>打开 %1(&amp;O)</translation>
+        <source>&amp;Print...</source>
+        <translation>打印(&amp;P)...</translation>
     </message>
     <message>
-        <source>&amp;Later</source>
-        <translation>稍后(&amp;L)</translation>
+        <source>&amp;Save as...</source>
+        <translation>另存为(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>Add nodes to see their start commands.</source>
+        <translation>添加节点后可看到其启动命令。</translation>
+    </message>
+    <message>
+        <source>Choose a product to see the start commands.</source>
+        <translation>选择产品后可看到启动命令。</translation>
+    </message>
+    <message>
+        <source>Add &amp;nodes</source>
+        <translation>添加节点(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose the pro&amp;duct</source>
+        <translation>选择产品(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Save the runbook</source>
+        <translation>保存运行手册</translation>
+    </message>
+    <message>
+        <source>Markdown (*.md)</source>
+        <translation>Markdown (*.md)</translation>
+    </message>
+    <message>
+        <source>The runbook was not saved</source>
+        <translation>未保存运行手册</translation>
+    </message>
+    <message>
+        <source>Steps to install and start the cluster.</source>
+        <translation>安装并启动集群的步骤。</translation>
+    </message>
+    <message>
+        <source>Copy &amp;runbook</source>
+        <translation>复制运行手册(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>已完成 %1 / %2</translation>
+    </message>
+    <message>
+        <source>Run these commands in order, each on the node named beside it. DAS Setup does not run them. Tick off each step when it is done; the plan remembers it. Databases and Hadoop come before the first node, and the nodes of one role start together. The bundles contain the same runbook in cluster/RUNBOOK.md.</source>
+        <translation>这些是运行手册中的命令，按顺序排列，并已填入此计划的值。DAS Setup 不会运行其中任何命令。请复制一条，在其旁边标明的节点上运行，完成后再继续。顺序很重要：表和 Hadoop 先于第一个节点，同一角色的节点一起启动。勾选状态会随计划保留。全文也在部署包的 cluster/RUNBOOK.md 中。</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>不需要</translation>
     </message>
 </context>
 <context>
@@ -10973,16 +11246,12 @@ before: %2</source>
         <translation>或从现有计划或集群开始</translation>
     </message>
     <message>
-        <source>Choose the product pack</source>
-        <translation>选择产品安装包</translation>
-    </message>
-    <message>
-        <source>Zip files (*.zip);;All files (*)</source>
-        <translation>Zip 文件 (*.zip);;所有文件 (*)</translation>
-    </message>
-    <message>
         <source>%1 does not support this deployment pattern.</source>
         <translation>%1 不支持此部署模式。</translation>
+    </message>
+    <message>
+        <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
+        <translation>输入下载的安装包 zip，或其解压后的文件夹。它只会被读取，绝不会被更改。bin/version.txt 说明它是哪种产品，由此决定部署包更改哪些文件。启动过的安装包含有那次运行的数据，例如会被所有节点共用的节点 ID。没有安装包时，可以针对某个版本制定计划；制作部署包则需要安装包。</translation>
     </message>
 </context>
 <context>
@@ -11280,25 +11549,6 @@ Drop the log on the row of its node.</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>文件差异</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>此文件不是文本：将整体替换。</translation>
-    </message>
-</context>
-<context>
     <name>das::WhyButton</name>
     <message>
         <source>Why?</source>
@@ -11329,161 +11579,9 @@ Drop the log on the row of its node.</source>
             <numerusform>请修复 %n 个错误以继续</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>das::DeployModel</name>
     <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>in progress</source>
-        <translation>进行中</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>完成</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>已跳过</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPage</name>
-    <message>
-        <source>Deploy</source>
-        <translation>部署</translation>
-    </message>
-    <message>
-        <source>Deploy to the nodes, or create files for someone else to deploy.</source>
-        <translation>部署到节点，或创建供他人部署的文件。</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>%1, today %2</source>
-        <translation>%1，今天 %2</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
-        <source>Not deployed</source>
-        <translation>未部署</translation>
-    </message>
-    <message>
-        <source>Deployment in progress</source>
-        <translation>正在部署</translation>
-    </message>
-    <message>
-        <source>Enter the %1 password</source>
-        <translation>请输入 %1 的密码</translation>
-    </message>
-    <message>
-        <source>Enter the %1 passwords</source>
-        <translation>请输入 %1 的密码</translation>
-    </message>
-    <message>
-        <source>On this computer, DAS Setup changes the installation folders directly and keeps a backup. Either all nodes change or none. A node bundle is a zip with the changed files, a script that deploys them, and one that restores the previous files. The cluster folder contains the runbook and the SQL. Bundles contain passwords, so only you can read them.</source>
-        <translation>在本机上，DAS Setup 直接更改安装目录并保留备份。要么更改所有节点，要么一个也不更改。节点部署包是一个 zip，包含更改的文件、部署它们的脚本，以及恢复以前文件的脚本。cluster 文件夹包含运行手册和 SQL。部署包含有密码，因此只有您能读取。</translation>
-    </message>
-    <message>
-        <source>S&amp;ubversion password</source>
-        <translation>Subversion 密码(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Show</source>
-        <translation>显示(&amp;S)</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>下一步(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Close</source>
-        <translation>关闭(&amp;C)</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan</source>
-        <translation>
-            <numerusform>请修复计划中的 %n 个错误</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;%1 password</source>
-        <translation>&amp;%1 密码</translation>
-    </message>
-    <message numerus="yes">
-        <source>Fix %n errors in the plan to deploy it</source>
-        <translation>
-            <numerusform>请修复计划中的 %n 个错误以进行部署</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Create &amp;Ansible playbooks instead</source>
-        <translation>生成 Ansible playbook(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Over SSH, Ansible on this computer configures all nodes or none, then starts them in order. It signs in with your SSH keys. You can stop and resume at any time.</source>
-        <translation>通过 SSH，本机上的 Ansible 配置所有节点（或一个也不配置），然后按顺序启动它们。它使用您的 SSH 密钥登录。您可以随时停止和继续。</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>页面显示的内容</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>备份</translation>
-    </message>
-    <message>
-        <source>Up to date</source>
-        <translation>最新</translation>
-    </message>
-    <message>
-        <source>Backups (%1)</source>
-        <translation>备份 (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployPanel</name>
-    <message>
-        <source>&amp;Open folder</source>
-        <translation>打开文件夹(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Copy &amp;list</source>
-        <translation>复制列表(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>停止(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Progress</source>
-        <translation>进度</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployTarget</name>
-    <message>
-        <source>If you stop, no incomplete files remain.</source>
-        <translation>如果停止，已开始的内容不会残留。</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
+        <source>Review pla&amp;n</source>
+        <translation>审阅方案(&amp;N)</translation>
     </message>
 </context>
 <context>
