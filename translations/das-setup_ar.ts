@@ -6923,6 +6923,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>استخدم Oracle 12.2 أو أحدث</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>انتظرت هذه العقدة مفهرسًا غادر العنقود</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -6903,6 +6903,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Verwenden Sie Oracle 12.2 oder neuer</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>Dieser Knoten hat auf einen ausgeschiedenen Indexer gewartet</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

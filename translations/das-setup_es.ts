@@ -6903,6 +6903,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Use Oracle 12.2 o posterior</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>Este nodo esperó a un indexador que había salido</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -6903,6 +6903,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Utilisez Oracle 12.2 ou ultérieur</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>Ce nœud a attendu un indexeur qui était parti</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -6898,6 +6898,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Oracle 12.2 以降を使用してください</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>このノードは離脱したインデクサーを待機しました</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

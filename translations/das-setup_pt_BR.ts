@@ -6903,6 +6903,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Use o Oracle 12.2 ou posterior</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>Este nó esperou por um indexador que havia saído</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -6903,6 +6903,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Oracle 12.2 හෝ පසු අනුවාදයක් භාවිත කරන්න</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>මෙම නෝඩය ඉවත් වූ සුචිකාරකයක් එනතුරු රැඳී සිටියා</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

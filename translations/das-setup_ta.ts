@@ -6903,6 +6903,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>Oracle 12.2 அல்லது பிந்தையதைப் பயன்படுத்தவும்</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>வெளியேறிய குறியீட்டாக்கிக்காக இந்தக் கணு காத்திருந்தது</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

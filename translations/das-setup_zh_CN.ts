@@ -6898,6 +6898,10 @@
         <source>Use Oracle 12.2 or later</source>
         <translation>请使用 Oracle 12.2 或更高版本</translation>
     </message>
+    <message>
+        <source>This node waited for an indexer that had left</source>
+        <translation>此节点曾等待已离开的索引节点</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -107,6 +107,9 @@ const Sample kSamples[] = {
     {"spark.key-alias", "ERROR", kExecutor,
      "Error initializing analytics executor: Cannot process Carbon datasources during Spark "
      "executor initialization: null"},
+    {"cluster.member-retry", "WARN", "a.AnalyticsClusterManagerImpl",
+     "Exception while executing the check Group Member Removal flow .. null",
+     "\tat com.hazelcast.executor.impl.ExecutorServiceProxy.submitToMember"},
     {"server.files", "ERROR", "a.B", "x", "java.net.SocketException: Too many open files"},
     {"server.disk", "ERROR", "a.B", "x", "java.io.IOException: No space left on device"},
     {"statistics.key-too-long", "ERROR", kExecutor,
