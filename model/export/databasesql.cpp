@@ -187,11 +187,10 @@ QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &pla
     const ClusterPlan all = withServersOfUrls(plan);
     QStringList parts;
     for (const DatabaseConnection &connection : all.connections) {
-        const ClusterPlan server = onlyOn(all, connection);
         if (const QString scheme = unsupportedScheme(all, connection); !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
-        else if (databasesOfNode(server) > 0)
-            parts.append(createOnServer(profile, server));
+        else
+            parts.append(createOnServer(profile, onlyOn(all, connection)));
     }
     return parts.join(u'\n');
 }

@@ -19,6 +19,13 @@ QString connectionTo(const QString &url, const QString &name, const DatabaseConn
         plan.connections, [&server](const auto &each) { return isSameServer(each, server); });
     if (known != plan.connections.end())
         return known->name;
+    // A connection that only gives its user to URLs is no further server.
+    const auto own = std::ranges::find(plan.connections, usual.name, &DatabaseConnection::name);
+    if (own->host.isEmpty() && own->url.isEmpty()) {
+        server.name = usual.name;
+        *own = server;
+        return usual.name;
+    }
     plan.connections.append(server);
     return name;
 }

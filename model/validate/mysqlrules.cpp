@@ -58,7 +58,10 @@ bool needsHost(const Server &at)
 {
     const ClusterPlan &plan = at.input.plan;
     const Database &local = plan.databases.local;
-    if (!local.isEmbedded && !local.connection.isEmpty() &&
+    const bool haveOwnUrls =
+        !plan.nodes.isEmpty() &&
+        std::ranges::none_of(plan.nodes, &QString::isEmpty, &NodePlan::databaseUrl);
+    if (!local.isEmbedded && !local.connection.isEmpty() && !haveOwnUrls &&
         &plan.connectionOf(local) == &at.connection)
         return true;
     return std::ranges::any_of(sharedDatabases(), [&](const SharedDatabase &shared) {

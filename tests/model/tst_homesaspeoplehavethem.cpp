@@ -102,6 +102,13 @@ const QList<Shape> &shapes()
                  homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                u"org.postgresql.Driver"_s);
          }},
+        {"DB2",
+         [](Homes &homes, const QString &conf) {
+             everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:db2:"_s);
+             for (const QString &file : {kMaster, kMetrics, kStores})
+                 homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
+                               u"com.ibm.db2.jcc.DB2Driver"_s);
+         }},
         {"Oracle, an account for each purpose",
          [](Homes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
