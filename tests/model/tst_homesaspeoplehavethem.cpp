@@ -1,7 +1,9 @@
+#include "pack/packproduct.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "support/editedhomes.h"
 #include "support/resultmacros.h"
+#include "validate/validate.h"
 
 #include <QTest>
 
@@ -401,6 +403,4 @@ private slots:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestHomesAsPeopleHaveThem)
-#include "pack/packproduct.h"
 #include "tst_homesaspeoplehavethem.moc"
-#include "validate/validate.h"

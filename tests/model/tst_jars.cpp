@@ -1,5 +1,6 @@
 #include "export/bundle.h"
 #include "export/zipwriter.h"
+#include "pack/jardownloads.h"
 #include "pack/jars.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
@@ -229,5 +230,4 @@ private:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestJars)
-#include "pack/jardownloads.h"
 #include "tst_jars.moc"

@@ -2,6 +2,7 @@
 
 #include "plan/sampleplan.h"
 #include "probe/probescope.h"
+#include "topology/services.h"
 
 #include <QTest>
 
@@ -233,5 +234,4 @@ private slots:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestProbeState)
-#include "topology/services.h"
 #include "tst_probestate.moc"

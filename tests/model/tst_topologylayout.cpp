@@ -1,6 +1,8 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "topology/links.h"
+#include "topology/services.h"
+#include "topology/slidelayout.h"
 #include "topology/textmeasure.h"
 #include "topology/topologylayout.h"
 #include "topology/topologytable.h"
@@ -479,6 +481,4 @@ private slots:
 } // namespace das
 
 QTEST_GUILESS_MAIN(das::TestTopologyLayout)
-#include "topology/services.h"
-#include "topology/slidelayout.h"
 #include "tst_topologylayout.moc"

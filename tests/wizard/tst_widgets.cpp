@@ -3,6 +3,8 @@
 #include "look/desktoplook.h"
 #include "look/grid.h"
 #include "plan/sampleplan.h"
+#include "support/wizarddriver.h"
+#include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/issuestrip.h"
 #include "widgets/popover.h"
@@ -298,6 +300,4 @@ private slots:
 } // namespace das
 
 QTEST_MAIN(das::TestWidgets)
-#include "support/wizarddriver.h"
 #include "tst_widgets.moc"
-#include "widgets/controls.h"
