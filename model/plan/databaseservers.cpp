@@ -67,10 +67,9 @@ QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &con
         const Database &database = plan.databases.*shared.member;
         if (!shared.counts(plan) || plan.connectionOf(database).name != connection.name)
             continue;
-        const QString url = jdbcUrl(plan, database);
-        if (databaseTypeOf(url) != nullptr || !url.startsWith("jdbc:"_L1))
+        scheme = jdbcUrl(plan, database).section(u':', 0, 1);
+        if (scheme != "jdbc:db2"_L1 && scheme != "jdbc:h2"_L1)
             return {};
-        scheme = url.section(u':', 0, 1);
     }
     return scheme;
 }

@@ -8,8 +8,8 @@ namespace das {
 /// and each connection says the host of its URL. Configurations are made of the plan itself.
 ClusterPlan withServersOfUrls(const ClusterPlan &plan);
 
-/// "jdbc:db2" where a connection only has URLs of a kind of server that is not supported; else
-/// empty.
+/// "jdbc:db2" or "jdbc:h2" where a connection has only such URLs, which the products support and
+/// this program does not; else empty.
 QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// The first connection of each supported kind of server for which the plan has no driver.
