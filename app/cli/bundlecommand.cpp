@@ -28,6 +28,11 @@ Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interrupti
         context.message(*path);
         useJar(plan, *path);
     }
+    // `check` has not seen the plan with these drivers.
+    for (const Issue &issue : validate(plan, nullptr)) {
+        if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
+            context.message(lineOf(issue));
+    }
     return {};
 }
 

@@ -57,7 +57,12 @@ Result<QByteArray> fromMaven(const JarSource &jar, const std::function<bool()> &
 
 QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
-    const QList<PackSurvey> surveys = packs.source ? QList{*packs.source} : packs.homes.values();
+    QList<PackSurvey> surveys = packs.homes.values();
+    const auto hasHomeHere = [&packs](const NodePlan &node) {
+        return packs.homes.contains(node.home);
+    };
+    if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, hasHomeHere)))
+        surveys.append(*packs.source);
     const auto anyPack = [&surveys](const auto &lacks) {
         return surveys.isEmpty() || std::ranges::any_of(surveys, lacks);
     };

@@ -133,8 +133,14 @@ void hostsDropped(const Server &at)
 void encryptionUnset(const Server &at)
 {
     const DatabaseConnection &connection = at.connection;
+    const auto leavesItOpen = [&](const SharedDatabase &shared) {
+        const Database &database = at.input.plan.databases.*shared.member;
+        return shared.counts(at.input.plan) &&
+               &at.input.plan.connectionOf(database) == &connection &&
+               !jdbcUrl(at.input.plan, database).contains("encrypt="_L1, Qt::CaseInsensitive);
+    };
     if (connection.type->name != "sqlserver"_L1 || at.driver().version < QVersionNumber(10, 2) ||
-        !needsHost(at) || jdbcUrl(connection, {}).contains("encrypt="_L1, Qt::CaseInsensitive))
+        std::ranges::none_of(sharedDatabases(), leavesItOpen))
         return;
     at.add("urlOptions"_L1, Text::tr("%1 rejects self-signed certificates").arg(at.driver().name()),
            {}, byHand(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));

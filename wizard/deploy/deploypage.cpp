@@ -252,6 +252,7 @@ void DeployPage::refresh()
     const bool isWriting = m_phase == Phase::Writing;
     m_ways->setEnabled(!isWriting);
     m_tabs->setEnabled(!isWriting);
+    findChild<JarButton *>()->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
     m_access->setVisible(m_phase == Phase::Written && m_target == m_rollout);
     if (m_phase == Phase::Ready) {
