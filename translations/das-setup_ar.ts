@@ -9666,11 +9666,11 @@ before: %2</source>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>لم تبدأ العقدة</translation>
+        <translation>فشل بدء العقدة</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>لم تبدأ</translation>
+        <translation>فشل البدء</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9708,7 +9708,7 @@ before: %2</source>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>لم تبدأ</translation>
+        <translation>فشل البدء</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -10174,10 +10174,6 @@ before: %2</source>
         <translation>صف لكل خادم. يوضع العنوان في قائمة أعضاء كل عقدة أخرى، لذا استخدم عنوانًا تصل إليه كلها، لا localhost. منفذ العنقود هو منفذ Hazelcast؛ وتحتاج عقدتان على عنوان واحد إلى منفذين مختلفين. تُضاف الإزاحة إلى منافذ الخادم، مثل HTTPS 9443. مجلد التثبيت هو المجلد الذي يُفك فيه ضغط المنتج على تلك العقدة. اكتب في عدة صفوف محددة معًا، أو الصق من جدول بيانات.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>أعمدة الجدول</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>الأدوار والمنافذ</translation>
     </message>
@@ -10200,10 +10196,6 @@ before: %2</source>
     <message>
         <source>View</source>
         <translation>ما تعرضه الصفحة</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -10266,7 +10258,7 @@ before: %2</source>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>&amp;حزمة المنتج</translation>
+        <translation>ح&amp;زمة المنتج</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -11429,7 +11421,7 @@ before: %2</source>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>يلزم اختيار برنامج تشغيل، مثل %1</translation>
+        <translation>لا يوجد برنامج تشغيل JDBC. الموصى به: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

@@ -7034,7 +7034,7 @@
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Einer arbeitet, der andere übernimmt. Mit mehr Mastern als Analyzern würde Spark nicht starten.</translation>
+        <translation>Ein Master ist aktiv, die anderen sind im Standby. Verwenden Sie höchstens einen je Analyzer.</translation>
     </message>
     <message>
         <source>Symbolic &amp;link</source>
@@ -7070,7 +7070,7 @@
     </message>
     <message>
         <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Passwörter in Secure &amp;Vault aufbewahren</translation>
+        <translation>Passwörter verschlüsseln (Secure &amp;Vault)</translation>
     </message>
     <message>
         <source>choice of Secure Vault</source>
@@ -7078,7 +7078,7 @@
     </message>
     <message>
         <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Bis ciphertool.sh auf einem Knoten gelaufen ist, kann dessen Server sie nicht lesen.</translation>
+        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Führen Sie ciphertool.sh auf jedem Knoten vor dem ersten Start aus.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -8297,7 +8297,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
-        <translation>Was auf einem Knoten bereitgestellt wird, erreicht die anderen über ein Subversion-Repository.</translation>
+        <translation>Hält bereitgestellte Artefakte über ein Subversion-Repository auf allen Knoten gleich.</translation>
     </message>
     <message>
         <source>None</source>
@@ -9466,11 +9466,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>Der Knoten ist nicht gestartet</translation>
+        <translation>Der Start des Knotens ist fehlgeschlagen</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>Nicht gestartet</translation>
+        <translation>Start fehlgeschlagen</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9500,7 +9500,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>nicht gestartet</translation>
+        <translation>Start fehlgeschlagen</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9914,16 +9914,12 @@ vorher: %2</translation>
         <translation>Eine Zeile für jeden Server. Die Adresse kommt in die Memberliste jedes anderen Knotens; nehmen Sie also eine, die alle erreichen, nicht localhost. Der Cluster-Port ist der von Hazelcast; zwei Knoten unter einer Adresse brauchen verschiedene. Der Offset wird zu den Ports des Servers addiert, etwa HTTPS 9443. Installationsverzeichnis ist der Ordner, in den das Produkt auf diesem Knoten entpackt ist. Tippen Sie in mehrere ausgewählte Zeilen zugleich, oder fügen Sie Zeilen aus einer Tabellenkalkulation ein.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>Spalten der Tabelle</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>Rollen und Ports</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Namen und Ordner</translation>
+        <translation>Namen, Pfade</translation>
     </message>
     <message>
         <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
@@ -9940,10 +9936,6 @@ vorher: %2</translation>
     <message>
         <source>View</source>
         <translation>Was die Seite zeigt</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -10006,7 +9998,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>&amp;Produkt-Pack</translation>
+        <translation>Produk&amp;t-Pack</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -10474,7 +10466,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
-        <translation>Wird gelesen. Sie können weiterarbeiten.</translation>
+        <translation>Import läuft. Sie können weiterarbeiten.</translation>
     </message>
     <message>
         <source>Add one installation folder per node.</source>
@@ -11109,7 +11101,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>Treiber noch zu wählen, etwa %1</translation>
+        <translation>Kein JDBC-Treiber. Empfohlen: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>
@@ -11324,7 +11316,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Choose the product on the nodes and how the roles are spread over them. You can change everything later. The sample values come from WSO2&apos;s seven-node guide; use them only to try DAS Setup. A plan is one file without passwords. Open plan opens a saved plan. Import existing cluster creates a plan from installation folders that were configured by hand, and lists their differences. Another pattern does not overwrite the values that you have entered.</source>
-        <translation>Wählen Sie, was auf den Knoten läuft, oder lassen Sie es aus dem Pack lesen, und wie die Rollen darauf verteilt sind. Jede weitere Seite geht von dieser Wahl aus, und jeder Wert lässt sich noch ändern. Die Beispielwerte sind die der Anleitung mit sieben Knoten: Probieren Sie sie aus, aber betreiben Sie damit keinen Cluster. Ein Plan ist eine einzige Datei, die keine Passwörter enthält; „Plan öffnen“ macht mit einem gespeicherten weiter. „Vorhandenen Cluster einlesen“ macht aus Installationsverzeichnissen, die von Hand konfiguriert wurden, einen Plan und führt auf, was darin nicht zusammenpasst. Sobald der Plan eigene Werte hat, überschreibt ein anderes Muster sie nicht.</translation>
+        <translation>Wählen Sie, was auf den Knoten läuft, oder lassen Sie es aus dem Pack lesen, und wie die Rollen darauf verteilt sind. Jede weitere Seite geht von dieser Wahl aus, und jeder Wert lässt sich noch ändern. Die Beispielwerte sind die der Anleitung mit sieben Knoten: Probieren Sie sie aus, aber betreiben Sie damit keinen Cluster. Ein Plan ist eine einzige Datei, die keine Passwörter enthält; „Plan öffnen“ macht mit einem gespeicherten weiter. „Vorhandenen Cluster importieren“ macht aus Installationsverzeichnissen, die von Hand konfiguriert wurden, einen Plan und führt auf, was darin nicht zusammenpasst. Sobald der Plan eigene Werte hat, überschreibt ein anderes Muster sie nicht.</translation>
     </message>
     <message>
         <source>Existing plan or cluster</source>
@@ -11455,7 +11447,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>%1 Password missing: %2.</source>
-        <translation>%1 Nicht ohne das Passwort: %2.</translation>
+        <translation>%1 Passwort fehlt: %2.</translation>
     </message>
     <message>
         <source>&amp;Go to node</source>
@@ -11635,7 +11627,7 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     </message>
     <message>
         <source>After a deployment over SSH, DAS Setup copies the logs from the nodes. Refresh copies them again.</source>
-        <translation>Die Logs eines Clusters, der von hier aus ausgerollt wurde, werden über SSH kopiert, und neu bei jedem „Erneut prüfen“.</translation>
+        <translation>Die Logs eines Clusters, der von hier aus bereitgestellt wurde, werden über SSH kopiert. „Aktualisieren“ kopiert sie erneut.</translation>
     </message>
 </context>
 <context>

@@ -9466,11 +9466,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>El nodo no arrancó</translation>
+        <translation>El nodo no pudo iniciarse</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>No arrancó</translation>
+        <translation>Error al iniciar</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9500,7 +9500,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>no arrancó</translation>
+        <translation>error al iniciar</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9914,16 +9914,12 @@ antes: %2</translation>
         <translation>Una fila por cada servidor. La dirección va a la lista de miembros de todos los demás nodos, así que use una a la que lleguen todos, no localhost. El puerto del clúster es el de Hazelcast; dos nodos en una misma dirección necesitan puertos distintos. El desplazamiento se suma a los puertos del servidor, como HTTPS 9443. Instalación es la carpeta donde se desempaqueta el producto en ese nodo. Escriba en varias filas seleccionadas a la vez o pegue desde una hoja de cálculo.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>Columnas de la tabla</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>Roles y puertos</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Nombres y carpetas</translation>
+        <translation>Nombres</translation>
     </message>
     <message>
         <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
@@ -9940,10 +9936,6 @@ antes: %2</translation>
     <message>
         <source>View</source>
         <translation>Qué muestra la página</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -10006,7 +9998,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>&amp;Distribución del producto</translation>
+        <translation>Distri&amp;bución del producto</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -11109,7 +11101,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>controlador por elegir, como %1</translation>
+        <translation>Sin controlador JDBC. Recomendado: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

@@ -9466,11 +9466,11 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>Le nœud n’a pas démarré</translation>
+        <translation>Le démarrage du nœud a échoué</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>Non démarré</translation>
+        <translation>Échec du démarrage</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9500,7 +9500,7 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>non démarré</translation>
+        <translation>échec du démarrage</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9914,10 +9914,6 @@ avant&#xa0;: %2</translation>
         <translation>Une ligne par serveur. L’adresse va dans la liste de membres de tous les autres nœuds&#xa0;: prenez-en une que tous atteignent, pas localhost. Le port cluster est celui de Hazelcast&#xa0;; deux nœuds à la même adresse doivent en avoir deux différents. Le décalage s’ajoute aux ports du serveur, comme HTTPS 9443. Installation est le dossier où le produit est décompressé sur ce nœud. Saisissez dans plusieurs lignes sélectionnées à la fois, ou collez depuis un tableur.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>Colonnes du tableau</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>Rôles et ports</translation>
     </message>
@@ -9940,10 +9936,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>View</source>
         <translation>Ce que montre la page</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nœuds</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -11109,7 +11101,7 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>pilote à choisir, par exemple %1</translation>
+        <translation>Aucun pilote JDBC. Recommandé : %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

@@ -9416,11 +9416,11 @@ before: %2</source>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>ノードが起動しませんでした</translation>
+        <translation>ノードの起動に失敗しました</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>起動失敗</translation>
+        <translation>起動に失敗</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9448,7 +9448,7 @@ before: %2</source>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>起動失敗</translation>
+        <translation>起動に失敗</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9849,10 +9849,6 @@ before: %2</source>
         <translation>サーバーごとに 1 行です。アドレスはほかの全ノードのメンバー一覧に入るため、localhost ではなく、すべてのノードから届くものにしてください。クラスターポートは Hazelcast のポートで、同じアドレスの 2 ノードには別々のポートが必要です。オフセットは HTTPS 9443 などサーバーのポートに加算されます。インストールフォルダーは、そのノードで製品を展開するフォルダーです。選択した複数の行に一度に入力することも、表計算ソフトから貼り付けることもできます。</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>表の列</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>役割とポート</translation>
     </message>
@@ -9875,10 +9871,6 @@ before: %2</source>
     <message>
         <source>View</source>
         <translation>ページの表示内容</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>ノード</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -11029,7 +11021,7 @@ before: %2</source>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>ドライバーを選んでください (例: %1)</translation>
+        <translation>JDBC ドライバーなし。推奨: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

@@ -9466,11 +9466,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>O nó não iniciou</translation>
+        <translation>O nó falhou ao iniciar</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>Não iniciou</translation>
+        <translation>Falha ao iniciar</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9500,7 +9500,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>não iniciou</translation>
+        <translation>falha ao iniciar</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9914,16 +9914,12 @@ antes: %2</translation>
         <translation>Uma linha para cada servidor. O endereço vai para a lista de membros de todos os outros nós; por isso, use um que todos alcancem, e não localhost. A porta do cluster é a do Hazelcast; dois nós em um mesmo endereço precisam de portas diferentes. O offset é somado às portas do servidor, como HTTPS 9443. O diretório de instalação é a pasta em que o produto é descompactado nesse nó. Digite em várias linhas selecionadas de uma vez ou cole de uma planilha.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>Colunas da tabela</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>Papéis e portas</translation>
     </message>
     <message>
         <source>Names and paths</source>
-        <translation>Nomes e pastas</translation>
+        <translation>Nomes</translation>
     </message>
     <message>
         <source>Add a node or a range of nodes, or paste rows from a spreadsheet.</source>
@@ -9940,10 +9936,6 @@ antes: %2</translation>
     <message>
         <source>View</source>
         <translation>O que a página mostra</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -10006,7 +9998,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>Product &amp;pack</source>
-        <translation>&amp;Pacote do produto</translation>
+        <translation>Pacote do prod&amp;uto</translation>
     </message>
     <message>
         <source>Choose &amp;zip...</source>
@@ -11109,7 +11101,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>driver a escolher, como %1</translation>
+        <translation>Sem driver JDBC. Recomendado: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

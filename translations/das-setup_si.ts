@@ -9466,11 +9466,11 @@ before: %2</source>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>නෝඩය ආරම්භ නොවීය</translation>
+        <translation>නෝඩය ඇරඹීම අසාර්ථක විය</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>ආරම්භ නොවීය</translation>
+        <translation>ඇරඹීම අසාර්ථකයි</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9500,7 +9500,7 @@ before: %2</source>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>ආරම්භ නොවීය</translation>
+        <translation>ඇරඹීම අසාර්ථකයි</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9914,10 +9914,6 @@ before: %2</source>
         <translation>එක් සේවාදායකයකට එක් පේළියකි. ලිපිනය අනෙක් සෑම නෝඩයකම සාමාජික ලැයිස්තුවට යයි; එබැවින් localhost නොව, සියල්ලට ළඟා විය හැකි එකක් භාවිත කරන්න. පොකුරේ තොට Hazelcast හි එකකි; එක් ලිපිනයක ඇති නෝඩ දෙකකට වෙනස් තොටවල් අවශ්‍යය. ඔෆ්සෙට් අගය HTTPS 9443 වැනි සේවාදායකයේ තොටවලට එකතු වේ. Home යනු එම නෝඩයේ නිෂ්පාදනය දිගහරින ෆෝල්ඩරයයි. තේරූ පේළි කිහිපයකට එකවර ටයිප් කරන්න, නැතහොත් පැතුරුම්පතකින් අලවන්න.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>වගුවේ තීරු</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>භූමිකා</translation>
     </message>
@@ -9940,10 +9936,6 @@ before: %2</source>
     <message>
         <source>View</source>
         <translation>පිටුව පෙන්වන දේ</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>නෝඩ</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -11109,7 +11101,7 @@ before: %2</source>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>ධාවකය තේරිය යුතුය, උදා: %1</translation>
+        <translation>JDBC ධාවකයක් නැත. නිර්දේශිත: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

@@ -9466,11 +9466,11 @@ before: %2</source>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>கணு தொடங்கவில்லை</translation>
+        <translation>கணுவின் தொடக்கம் தோல்வியடைந்தது</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>தொடங்கவில்லை</translation>
+        <translation>தொடக்கம் தோல்வி</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9500,7 +9500,7 @@ before: %2</source>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>தொடங்கவில்லை</translation>
+        <translation>தொடக்கம் தோல்வி</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9914,10 +9914,6 @@ before: %2</source>
         <translation>ஒவ்வொரு சேவையகத்திற்கும் ஒரு வரிசை. முகவரி மற்ற எல்லாக் கணுக்களின் உறுப்பினர் பட்டியலிலும் இடம்பெறும்; எனவே localhost அல்லாமல், எல்லாம் அடையக்கூடிய ஒன்றைப் பயன்படுத்தவும். கிளஸ்டர் போர்ட் Hazelcast-உடையது; ஒரே முகவரியிலுள்ள இரு கணுக்களுக்கு வெவ்வேறு போர்ட்கள் தேவை. HTTPS 9443 போன்ற சேவையகப் போர்ட்களுடன் ஆஃப்செட் கூட்டப்படும். நிறுவல் கோப்புறை என்பது அந்தக் கணுவில் தயாரிப்பு விரிக்கப்படும் கோப்புறை. தேர்ந்தெடுத்த பல வரிசைகளில் ஒரே நேரத்தில் தட்டச்சு செய்யவும், அல்லது விரிதாளிலிருந்து ஒட்டவும்.</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>அட்டவணையின் நெடுவரிசைகள்</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>பங்குகள்</translation>
     </message>
@@ -9940,10 +9936,6 @@ before: %2</source>
     <message>
         <source>View</source>
         <translation>பக்கம் காட்டுபவை</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>கணுக்கள்</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -11109,7 +11101,7 @@ before: %2</source>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>இயக்கி தேவை, %1 போன்றது</translation>
+        <translation>JDBC இயக்கி இல்லை. பரிந்துரை: %1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>

@@ -9416,11 +9416,11 @@ before: %2</source>
     </message>
     <message>
         <source>The node failed to start</source>
-        <translation>节点未能启动</translation>
+        <translation>节点启动失败</translation>
     </message>
     <message>
         <source>Failed to start</source>
-        <translation>未能启动</translation>
+        <translation>启动失败</translation>
     </message>
     <message numerus="yes">
         <source>%n of %1 nodes have not joined the cluster</source>
@@ -9448,7 +9448,7 @@ before: %2</source>
     </message>
     <message>
         <source>failed to start</source>
-        <translation>未能启动</translation>
+        <translation>启动失败</translation>
     </message>
     <message>
         <source>Cannot copy the logs from the nodes</source>
@@ -9849,10 +9849,6 @@ before: %2</source>
         <translation>每台服务器一行。地址会写入所有其他节点的成员列表，因此请使用所有节点都能访问的地址，而不是 localhost。集群端口是 Hazelcast 的端口；同一地址上的两个节点需要不同的端口。偏移量会加到服务器的端口上，例如 HTTPS 9443。安装目录是产品在该节点上解压到的文件夹。可同时在所选的多行中输入，或从电子表格粘贴。</translation>
     </message>
     <message>
-        <source>Columns of the table</source>
-        <translation>表格的列</translation>
-    </message>
-    <message>
         <source>Roles and ports</source>
         <translation>角色和端口</translation>
     </message>
@@ -9875,10 +9871,6 @@ before: %2</source>
     <message>
         <source>View</source>
         <translation>页面显示的内容</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
     </message>
     <message>
         <source>Advanced</source>
@@ -11029,7 +11021,7 @@ before: %2</source>
     </message>
     <message>
         <source>No JDBC driver. Recommended: %1</source>
-        <translation>需要选择驱动程序，例如 %1</translation>
+        <translation>没有 JDBC 驱动程序。推荐：%1</translation>
     </message>
     <message>
         <source>JDBC driver %1, in %2</source>
