@@ -50,6 +50,7 @@ NodeSurvey nodeSurvey(const QString &id, const QJsonObject &found)
     const QString domain = plainText(own[u"domain"_s]);
     NodeSurvey node{.id = id,
                     .isRunning = found[u"runs"_s].toBool(),
+                    .isReady = found[u"ready"_s].toBool(),
                     .objection = found[u"objection"_s].toString(),
                     .isPrepared = found[u"prepared"_s].toBool(true),
                     .known = knownNodes(memory[u"nodes"_s].toArray(), domain),

@@ -41,6 +41,7 @@ struct FoundFile {
 struct NodeSurvey {
     QString id;
     bool isRunning = false;
+    bool isReady = false;   ///< the host is new, and has passed its checks
     QString objection = {}; ///< why its files cannot be changed; empty: nothing
     QList<FoundFile> files = {};
     bool isPrepared = true; ///< its hosts file and its service are as planned

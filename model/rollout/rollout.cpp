@@ -353,7 +353,13 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
         return tl::unexpected(schedule.error());
     if (const std::optional<RolloutEnd> early = endBefore(playbooks, *schedule, access, kind))
         return *early;
+    QJsonArray ready; // holds only until the first stage has changed something
+    for (const NodeSurvey &node : found) {
+        if (node.isReady)
+            ready.append(node.id);
+    }
     for (RolloutStage stage : schedule->stages) {
+        stage.variables.insert(u"das_ready"_s, std::exchange(ready, {}));
         if (isBack)
             stage.variables.insert(u"das_hosts_lines"_s, earlierHostsLines(work.plan));
         end = playbooks.run(stage, prepare);

@@ -17,12 +17,15 @@ description:
 """
 
 import atexit
+import gc
 import json
 import os
 import select
 import shutil
 import sys
 
+# Ansible forks for each task and host. What is loaded before need not be loaded by each fork.
+import ansible.plugins.filter.core  # noqa: F401
 from ansible.plugins.callback import CallbackBase
 
 
@@ -58,6 +61,7 @@ class CallbackModule(CallbackBase):
         if os.path.exists(self.stop) or self.is_left_alone():
             raise KeyboardInterrupt
         self.doing.clear()
+        gc.freeze()  # else the collector of each fork copies all memory
         self.tell(event='play')
 
     def v2_runner_on_start(self, host, task):

@@ -75,7 +75,7 @@ options:
     description: Whom the home belongs to, and who runs the server.
     type: str
   pack:
-    description: The pack's zip, on the host; with C(look) whether there is one.
+    description: The pack's zip, on this computer. C(place) sends it along.
     type: str
   free_megabytes:
     description: What must be free where the home is.

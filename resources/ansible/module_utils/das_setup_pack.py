@@ -38,8 +38,8 @@ def folder_above(home):
     return above
 
 
-def room_for(home, megabytes):
-    """Where a copy of the zip has room beside it."""
+def check_room(home, megabytes):
+    """Refuses where the home cannot be made."""
     above = folder_above(home)
     if not os.access(above, os.W_OK):
         raise Refused('%s cannot be created: choose a user with write permission in %s' % (home, above))
@@ -47,7 +47,6 @@ def room_for(home, megabytes):
     left = free.f_bavail * free.f_frsize // 1048576
     if left < megabytes:
         raise Refused('%s has %d MB free, but the pack needs %d: free some space there' % (above, left, megabytes))
-    return os.path.join(above, home.replace('/', '.') + '.das-setup-pack')
 
 
 def make_folders(path):

@@ -15,7 +15,7 @@ from ansible.module_utils.das_setup_hosts import name_hosts
 from ansible.module_utils.das_setup_job import Job
 from ansible.module_utils.das_setup_memory import (
     begin, other_at_work, own_id, recall, settle, standing_writes, writes_since)
-from ansible.module_utils.das_setup_pack import is_missing, make, room_for, take_away
+from ansible.module_utils.das_setup_pack import check_room, is_missing, make, take_away
 from ansible.module_utils.das_setup_run import server_of
 
 UNITS = '/etc/systemd/system/'
@@ -53,6 +53,11 @@ def survey(module):
             found['prepared'] = name_hosts(module, module.params['hosts_lines']) is None and is_service_made(module, bundle)
         except Refused as refused:  # the program says it of all nodes
             found['objection'] = str(refused)
+    elif is_missing(home) and not module.params['is_back']:
+        try:
+            found['ready'] = look(module)['missing']
+        except Refused:
+            pass  # look says why, when its turn comes
     return dict(changed=False, survey=found)
 
 
@@ -80,7 +85,7 @@ def look(module):
     bundle = Bundle(module)
     result = dict(changed=False, missing=is_missing(home))
     if result['missing']:
-        result['room'] = room_for(home, module.params['free_megabytes'] + module.params['pack_megabytes'])
+        check_room(home, module.params['free_megabytes'] + module.params['pack_megabytes'])
         if not module.params['pack']:
             raise Refused('%s is missing: unpack the product pack there, or give the path of its zip' % home)
     else:
@@ -107,8 +112,6 @@ def place(module):
     home, pack = module.params['home'], module.params['pack']
     undo = dict(home=is_missing(home), names=None, files=False)
     try:
-        if module.params['objection']:
-            raise Refused(module.params['objection'])
         if undo['home']:
             if module.check_mode:
                 return dict(changed=True)
@@ -128,9 +131,6 @@ def place(module):
         if not module.check_mode:
             take_back(module, undo)
         raise
-    finally:
-        if pack and undo['home'] and os.path.exists(pack):
-            os.remove(pack)
     result = dict(changed=undo['home'] or undo['files'] or undo['names'] is not None, undo=undo)
     if undo['files'] and module._diff and module.params['diff_text']:
         result['diff'] = dict(prepared=module.params['diff_text'])

@@ -13,43 +13,19 @@
 - name: Name the deployment
   ansible.builtin.import_tasks: nameit.yml
 
-- name: Get the size of the pack
-  ansible.builtin.stat:
-    path: "{{ das_pack_zip }}"
-    get_checksum: false
-  register: das_zip
-  delegate_to: localhost
-  run_once: true
-  become: false
-  when: das_pack_zip | default('') | length > 0
-
 - name: Check all hosts first
   ansible.builtin.import_tasks: node.yml
   vars:
     das_task: Check whether the host is ready
     das_do: look
-    # The zip lies beside what comes out of it for a while, and jars do not shrink in it.
-    das_pack_megabytes: "{{ 3 * ((das_zip.stat | default({})).size | default(0) // 1048576) }}"
     das_milestone: reached
-
-- name: Copy the pack if the installation folder is missing
-  ansible.builtin.copy:
-    src: "{{ das_pack_zip }}"
-    dest: "{{ das_done.room }}"
-    mode: "0600"
-  register: das_copied
-  ignore_errors: true
-  ignore_unreachable: true
-  when: das_done.missing
-  diff: false
 
 - name: Copy the files
   ansible.builtin.import_tasks: node.yml
   vars:
     das_task: Copy the files
     das_do: place
-    das_pack: "{{ das_done.room | default('') }}"
-    das_objection: "{{ das_copied.msg | default('') if das_copied.failed | default(false) else '' }}"
+    das_pack: "{{ das_pack_zip if das_done.missing else '' }}"
     das_milestone: written
   ignore_errors: true # noqa ignore-errors # the others hear of it first
   ignore_unreachable: true

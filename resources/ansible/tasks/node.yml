@@ -21,7 +21,6 @@
     account: "{{ das_user }}"
     pack: "{{ das_pack | default(das_pack_zip | default('', true)) }}"
     free_megabytes: "{{ das_free_megabytes }}"
-    pack_megabytes: "{{ das_pack_megabytes | default(0) }}"
     only_looks: "{{ das_only_looks | default(false) }}"
     checks: "{{ das_check_hosts | default(true) }}"
     time: "{{ now().timestamp() }}"
