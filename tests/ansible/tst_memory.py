@@ -13,6 +13,7 @@ except ImportError:
 ansible.module_utils.__path__.append(os.path.join(sys.argv.pop(), 'module_utils'))
 
 from ansible.module_utils import das_setup_memory as memory  # noqa: E402
+from ansible.module_utils.das_setup_run import BEGIN, present_run  # noqa: E402
 
 AXIS2 = '''<axisconfig><clustering enable="true">
 <!-- <parameter name="domain">none</parameter> -->
@@ -89,6 +90,16 @@ class Memory(unittest.TestCase):
             os.rename(write, write + '.restored')
             memory.settle(self.home, OWN)
         self.assertEqual(self.writes(OWN), [])
+
+
+class Logs(unittest.TestCase):
+    def test_a_run_is_read_from_its_end_through_older_files(self):
+        lines = [BEGIN] + [b'line %d' % number for number in range(40000)]
+        with tempfile.TemporaryDirectory() as folder:
+            for name, part in (('log.2026-01-01', [b'an earlier run'] + lines[:20000]), ('log', lines[20000:])):
+                with open(folder + '/' + name, 'wb') as log:
+                    log.write(b'\n'.join(part))
+            self.assertTrue([line for name, line in present_run(folder + '/log')] == lines[::-1])
 
 
 unittest.main()

@@ -6,6 +6,7 @@ from __future__ import absolute_import, division, print_function
 __metaclass__ = type
 
 import glob
+import itertools
 import os
 import time
 
@@ -13,6 +14,7 @@ from ansible.module_utils.common.text.converters import to_text
 
 BEGIN = b'Starting WSO2 Carbon...'
 HOME = u'-Dcarbon.home='
+PIECE = 65536
 
 
 def wait(condition, seconds):
@@ -25,24 +27,27 @@ def wait(condition, seconds):
     return True
 
 
-def parts_of_run(path):
-    """The files that the server's last run wrote into, newest first, each with its bytes. The log is renamed at
-    midnight, so a run may have begun in an older file; if its beginning is in none, all that there are."""
-    for name in [path] + sorted(glob.glob(path + '.*'), reverse=True):
-        if not os.path.isfile(name):
-            continue
-        with open(name, 'rb') as source:
-            text = source.read()
-        yield name, text
-        if BEGIN in text:
-            return
+def lines_backwards(name):
+    """Those of a file, read piece by piece: a log may be larger than the memory beside its server."""
+    with open(name, 'rb') as source:
+        end, rest = os.fstat(source.fileno()).st_size, b''
+        while end > 0:
+            begin = max(0, end - PIECE)
+            source.seek(begin)
+            lines = (source.read(end - begin) + rest).split(b'\n')
+            end, rest = begin, lines.pop(0) if begin > 0 else b''
+            for line in reversed(lines):
+                yield line
 
 
-def present_run(path, or_all=False):
-    """The lines of the server's last run, oldest first. If its beginning is in no file, no line, or all of them."""
-    text = b''.join([part for name, part in parts_of_run(path)][::-1])
-    begin = text.rfind(BEGIN)
-    return text[begin:].splitlines() if begin >= 0 else text.splitlines() if or_all else []
+def present_run(path):
+    """The lines of the server's last run, newest first, each after the name of its file. The log is renamed at midnight, so a
+    run may have begun in an older file; if its beginning is in none, all that there are."""
+    for name in filter(os.path.isfile, [path] + sorted(glob.glob(path + '.*'), reverse=True)):
+        for line in lines_backwards(name):
+            yield name, line
+            if BEGIN in line:
+                return
 
 
 def server_of(pid_file):
@@ -62,5 +67,5 @@ def server_of(pid_file):
 
 def last_lines(path):
     """What tells why a run does not go on: its last lines, without the frames of stack traces."""
-    lines = [line for line in present_run(path) if not line.lstrip().startswith(b'at ')]
-    return [line[:500].decode('utf-8', 'replace') for line in lines[-60:]]
+    lines = (line for name, line in present_run(path) if line and not line.lstrip().startswith(b'at '))
+    return [line[:500].decode('utf-8', 'replace') for line in itertools.islice(lines, 60)][::-1]
