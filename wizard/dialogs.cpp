@@ -24,7 +24,7 @@ namespace {
 
 const QString kLastFolder = u"folders/last"_s;
 
-QString settingsKey(const QString &folderKey)
+QString folderSetting(const QString &folderKey)
 {
     return u"folders/"_s + folderKey;
 }
@@ -33,7 +33,7 @@ QString settingsKey(const QString &folderKey)
 QString folderFor(const QString &folderKey)
 {
     const QSettings settings;
-    for (const QString &key : {settingsKey(folderKey), kLastFolder}) {
+    for (const QString &key : {folderSetting(folderKey), kLastFolder}) {
         const QString folder = settings.value(key).toString();
         if (!folder.isEmpty() && QDir(folder).exists())
             return folder;
@@ -50,7 +50,7 @@ void showFileDialog(QFileDialog *dialog, const QString &folderKey,
     dialog->setDirectory(folderFor(folderKey));
     QObject::connect(dialog, &QFileDialog::fileSelected, dialog,
                      [folderKey, answer](const QString &path) {
-                         for (const QString &key : {settingsKey(folderKey), kLastFolder})
+                         for (const QString &key : {folderSetting(folderKey), kLastFolder})
                              QSettings().setValue(key, QFileInfo(path).absolutePath());
                          answer(path);
                      });

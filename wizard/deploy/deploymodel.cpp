@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-QString iconOf(DeployState state)
+QString stateIconOf(DeployState state)
 {
     switch (state) {
     case DeployState::Writing:
@@ -29,7 +29,7 @@ QString iconOf(DeployState state)
     return u"todo"_s;
 }
 
-QString textOf(const DeployRow &row)
+QString stateTextOf(const DeployRow &row)
 {
     if (!row.text.isEmpty())
         return row.text;
@@ -60,7 +60,7 @@ QString filesOf(const DeployRow &row)
 DeployModel::DeployModel(const DeployColumns &columns, QObject *parent)
     : RowsModel(
           {{columns.name, &DeployRow::name},
-           {tr("State"), textOf},
+           {tr("State"), stateTextOf},
            {.title = tr("Files"), .text = filesOf, .isNumber = true},
            {.title = columns.last, .text = &DeployRow::last, .isNumber = columns.lastIsNumber}},
           parent)
@@ -97,7 +97,7 @@ void DeployModel::setStates(const std::function<DeployState(int)> &stateOf)
 QVariant DeployModel::data(const QModelIndex &index, int role) const
 {
     if (role == StateDelegate::IconRole && index.isValid() && index.column() == StateColumn)
-        return iconOf(rows()[index.row()].state);
+        return stateIconOf(rows()[index.row()].state);
     // An error or a path may be longer than the column.
     const bool isCut = index.column() == StateColumn || index.column() == LastColumn;
     return RowsModel::data(index, role == Qt::ToolTipRole && isCut ? Qt::DisplayRole : role);
