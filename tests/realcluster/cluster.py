@@ -127,6 +127,16 @@ class Cluster:
         return self.das_setup('rollout', plan, '--user', 'root', '--owner', ACCOUNT, '--new-keys', '--settings', self.settings, *options,
                               code=code)
 
+    def deploy_until_a_server_stops(self):
+        """Then kills das-setup, Ansible and their connections, and waits until the host has started it by itself."""
+        count, runs = len(self.servers()), sum(host.runs() for host in self.hosts[:2])
+        deployment = threading.Thread(target=self.deploy, kwargs={'code': -signal.SIGKILL})
+        deployment.start()
+        wait_for(lambda: len(self.servers()) < count, 300, 'a server stops')
+        run('pkill', '-KILL', '^(das-setup|ansible.*|ssh)$')  # this namespace has no other processes than the test's
+        deployment.join()
+        wait_for(lambda: sum(host.runs() for host in self.hosts[:2]) > runs, 120, 'it starts again')
+
     def cut_power(self):
         for server in self.servers().values():
             os.kill(server, signal.SIGKILL)

@@ -28,6 +28,17 @@ def changed_value():
     cluster.expect_running(1, 2)
 
 
+def lost_connection():
+    """This side is killed just when a server has stopped."""
+    cluster.change_account('das3', 'third')
+    cluster.deploy_until_a_server_stops()
+    cluster.expect_running(1, 2)
+    with cluster.watched() as seen:
+        cluster.deploy()
+    expect('the same call restarts only the other node', seen.is_one_by_one('node1'), seen)
+    cluster.expect_running(1, 2)
+
+
 def added_node():
     before = cluster.servers()
     cluster.set_nodes(1, 2, 3)
@@ -67,7 +78,7 @@ def power_cut():
 
 def way_back():
     """One deployment after the other, until there is nothing left of them but folders that were set aside."""
-    for _ in range(6):
+    for _ in range(7):
         if cluster.servers():
             cluster.deploy('--back', '--yes')
     expect('no server runs', not cluster.servers(), cluster.servers())
@@ -79,7 +90,8 @@ def way_back():
         expect('the hosts file is as it was', (host.root / 'etc/hosts').read_text() == HOSTS_FILE)
 
 
-STEPS = (first_deployment, nothing_to_do, changed_value, added_node, server_that_does_not_come_up, removed_node, power_cut, way_back)
+STEPS = (first_deployment, nothing_to_do, changed_value, lost_connection, added_node, server_that_does_not_come_up, removed_node, power_cut,
+         way_back)
 try:
     for step in STEPS:
         say('', step.__name__.replace('_', ' '))
