@@ -106,8 +106,9 @@ watch_start() { # LINE
     begun=$(date +%s)
     was_seen=0
     while :; do
-        server=$(server_of "$server_home")
+        # In this order: a server that begins in between would have a log and no process.
         said=$(news | grep -E -o "$signs|$broken")
+        server=$(server_of "$server_home")
         why=$(printf '%s\n' "$said" | grep -E -m 1 "$broken")
         now=$(date +%s)
         if [ -n "$why" ]; then

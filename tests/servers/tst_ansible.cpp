@@ -208,7 +208,8 @@ private slots:
     void first_run_configures_and_starts_every_node()
     {
         const PlaybookRun first = run(u"ansible-playbook"_s, {u"site.yml"_s});
-        QVERIFY2(first.exitCode == 0, first.output.constData());
+        // QTest shows only the first thousand bytes of a message.
+        QVERIFY2(first.exitCode == 0, first.output.mid(first.output.indexOf("fatal:")).constData());
         QVERIFY(showsNoPassword(first.output));
         QCOMPARE(first.changed.size(), m_plan.nodes.size());
         const ProductProfile &profile = *profileById(m_plan.product);

@@ -57,7 +57,7 @@ def tell_others(home, text):
     for pid in os.listdir(MEMBERS):
         with open(os.path.join(MEMBERS, pid), encoding='utf-8') as source:
             other = source.read()
-        if other != home:
+        if other not in (home, ''):  # empty while that one is writing it
             log('/proc/%s/root%s' % (pid, other), WKA, text)  # which may see another /home than we do
 
 
