@@ -267,7 +267,8 @@ Judgements twoLeaders(const VerdictInput &c)
     QStringList others;
     for (qsizetype other = 0; other < c.nodes.size(); ++other) {
         const QString named = leaderOf(c.at(other));
-        if (!named.isEmpty() && named != own)
+        // Within one cluster it is an earlier leader: not every node logs the next.
+        if (!named.isEmpty() && named != own && !c.links.areJoined(c.index, other))
             others.append(c.plan.nodes[other].id);
     }
     if (others.isEmpty())

@@ -82,6 +82,16 @@ private slots:
         QVERIFY(verdicts[0].state.contains("HA active"_L1));
     }
 
+    void earlier_leader_within_one_cluster_is_no_split_brain()
+    {
+        const ClusterPlan plan = sevenNodes();
+        LogCluster cluster(plan);
+        cluster.startAll();
+        QList<NodeLogResult> logs = cluster.evidence();
+        logs.last().facts->groupLeader.value = plan.nodes[1].ip + u":4000"_s;
+        QCOMPARE(issuesOf(judgeCluster(*profileById(plan.product), plan, logs)), QStringList());
+    }
+
     /// Each node knows those that came after it; which these are, the logs decide together.
     void cluster_started_in_any_order_is_fine()
     {
