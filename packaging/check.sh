@@ -1,6 +1,7 @@
 #!/bin/sh
 # What takes longer than packaging/test.sh, which has run before in this folder. Needs Debian 12.
-# Usage: sh packaging/check.sh [STEP...], by default all but cluster: style servers cluster startup pictures packages readme sanitizers fuzz threads lint
+# Usage: sh packaging/check.sh [STEP...], by default: style servers startup pictures packages sanitizers fuzz threads lint
+# These fill the 90 minutes of CI on a slow machine. release.sh adds the others: cluster readme reproducible
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
@@ -16,7 +17,7 @@ style() {
 # What the probes and rules say, beside what real clients do on real servers.
 servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
-# A cluster of real servers is deployed, changed and taken back. It takes a quarter of an hour: by hand.
+# A cluster of real servers is deployed, changed and taken back.
 cluster() { sh tests/realcluster/run.sh build/release/app/das-setup; }
 
 startup() { cmake --build --preset release --target startup; }
@@ -31,16 +32,20 @@ pictures() {
     rm -r "$folder"
 }
 
-# They are sound, work in a clean Debian, and come out the same twice.
+# They are sound, and work in a clean Debian.
 packages() {
     sh packaging/package.sh
     sh packaging/checkpackage.sh
     sh packaging/trypackage.sh
-    sh packaging/samepackage.sh
 }
 
-# On the other Debian than this one; release.sh does it on both.
-readme() { sh packaging/tryreadme.sh trixie; }
+# They come out the same twice.
+reproducible() { sh packaging/samepackage.sh; }
+
+readme() {
+    sh packaging/tryreadme.sh bookworm
+    sh packaging/tryreadme.sh trixie
+}
 
 # The long tests wait more than they work: they run beside the build, which takes what they leave.
 sanitizers() {
@@ -62,7 +67,7 @@ threads() {
 # Linting everything takes longer than all of the rest: by hand, with packaging/tidy.sh alone.
 lint() { sh packaging/tidy.sh HEAD~3; }
 
-[ $# -gt 0 ] || set -- style servers startup pictures packages readme sanitizers fuzz threads lint
+[ $# -gt 0 ] || set -- style servers startup pictures packages sanitizers fuzz threads lint
 for step; do
     printf '\n== %s (%s)\n' "$step" "$(date +%T)"
     "$step"

@@ -8,7 +8,6 @@ if grep -c 'type="unfinished"' translations/*.ts | grep -v ':0$'; then
     echo "So many texts of these files wait for a translation: with Qt Linguist, for example." >&2
     exit 1
 fi
-for debian in bookworm trixie; do
-    sh packaging/tryreadme.sh "$debian"
-done
+sh packaging/check.sh readme
 sh packaging/package.sh
+sh packaging/check.sh reproducible cluster

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Builds the packages a second time, in another folder and time zone, and compares them with those in
-# build/release/packages. ccache compiles nothing anew: so the folder is looked for as well.
+# build/release/packages. ccache may hide a folder that is compiled in: so it is looked for as well.
 # Usage: sh packaging/samepackage.sh
 set -eu
 cd "$(dirname "$0")/.."
