@@ -67,7 +67,7 @@ StartPage::StartPage(PlanSession &session)
       m_recent(new RecentPlans(this))
 {
     const Grid grid(this);
-    body()->addSpacing(grid.g(4.3)); // until addProduct()
+    body()->addSpacing(grid.g(4.3)); // until addRest()
     body()->addSpacing(grid.g(1.0 / 2));
     addCards();
     body()->addSpacing(grid.g(2.0 / 5));
@@ -75,19 +75,9 @@ StartPage::StartPage(PlanSession &session)
     m_sample->setObjectName(u"sampleValuesCheck"_s);
     connect(m_sample, &QCheckBox::clicked, this, &StartPage::fillIn);
     body()->addWidget(m_sample);
-    body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
-    body()->addSpacing(grid.g(1.25));
-    addReading();
-    addRecentPlans();
     body()->addStretch(1);
-    setAcceptDrops(true);
-    connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_cluster.reset();
-        showReading();
-    });
-    showReading();
-    connect(&session, &PlanSession::issuesChanged, this, &StartPage::addProduct);
-    addProduct();
+    connect(&session, &PlanSession::issuesChanged, this, &StartPage::addRest);
+    addRest();
 }
 
 StepStatus StartPage::status() const
@@ -129,7 +119,7 @@ void StartPage::load(const ClusterPlan &plan)
         m_pack->load(plan);
         m_product->load(plan);
     }
-    if (m_recentList == nullptr && !session().isCheckDue())
+    if (m_recentList == nullptr && m_pack != nullptr)
         loadRecentPlans(); // whose products are in the profiles
     const ProductProfile *profile = session().isCheckDue() ? nullptr : session().profile();
     for (qsizetype i = 0; i < m_cards.size(); ++i) {
@@ -169,7 +159,7 @@ void StartPage::dragEnterEvent(QDragEnterEvent *event)
 
 void StartPage::dropEvent(QDropEvent *event)
 {
-    if (const QString zip = draggedZip(*event->mimeData()); !zip.isEmpty() && m_pack != nullptr) {
+    if (const QString zip = draggedZip(*event->mimeData()); !zip.isEmpty()) {
         event->acceptProposedAction();
         return m_pack->choose(zip);
     }
@@ -182,11 +172,23 @@ void StartPage::dropEvent(QDropEvent *event)
     readCluster(folders);
 }
 
-/// Once the window is there: both need the profiles, which take long to read.
-void StartPage::addProduct()
+/// All but the cards, once the window is there: the profiles take long to read.
+void StartPage::addRest()
 {
     if (m_product != nullptr || session().isCheckDue())
         return;
+    delete body()->takeAt(body()->count() - 1);
+    body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
+    body()->addSpacing(Grid(this).g(1.25));
+    addReading();
+    addRecentPlans();
+    body()->addStretch(1);
+    setAcceptDrops(true);
+    connect(&session(), &PlanSession::planReplaced, this, [this] {
+        m_cluster.reset();
+        showReading();
+    });
+    showReading();
     const QList<QWidget *> later = tabStops();
     m_product = new ProductChoice(session());
     m_pack = new PackChoice(*this, session());

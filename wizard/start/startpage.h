@@ -42,7 +42,7 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
-    void addProduct();
+    void addRest();
     void addCards();
     void addReading();
     void addRecentPlans();
