@@ -8,6 +8,7 @@
 #include "support/sanitizers.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
+#include "support/threadsanitizer.h"
 
 #include <QElapsedTimer>
 #include <QFile>
@@ -253,6 +254,7 @@ private slots:
 
     void a_server_that_runs_holds_its_own_ports()
     {
+        DAS_STARTS_PROGRAMS();
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::Any, 9443));
         const QTemporaryDir home;

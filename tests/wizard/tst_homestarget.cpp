@@ -7,6 +7,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/standinserver.h"
+#include "support/threadsanitizer.h"
 #include "support/treesnapshot.h"
 #include "support/wizarddriver.h"
 
@@ -189,6 +190,7 @@ private slots:
 
     void aRunningServerMustBeConfirmed()
     {
+        DAS_STARTS_PROGRAMS();
         WizardWithHomes sample;
         sample.givePasswords();
         // Started after the homes were read.
