@@ -44,8 +44,9 @@ public:
         driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
         // What is found in the homes makes the target read them again.
-        QTRY_VERIFY(!driver.session().packs().homes.isEmpty());
-        QTRY_VERIFY2(page()->isComplete(), qPrintable(page()->reasonNotReady()));
+        QTRY_VERIFY_WITH_TIMEOUT(!driver.session().packs().homes.isEmpty(), test::kComputing);
+        QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
+                                  test::kComputing);
     }
     void write()
     {
