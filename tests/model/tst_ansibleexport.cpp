@@ -318,7 +318,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QVERIFY(QDir().mkpath(home + u"/repository/logs"_s));
         QVERIFY_OK(
             writeFile(server,
-                      "trap 'trap \"\" TERM; sleep 3; exit' TERM\n"
+                      "trap 'trap exit TERM' TERM\n" // it outlasts the first wait
                       "cd \"${1#*=}\" && echo $$ >wso2carbon.pid\n"
                       "echo 'WSO2 Carbon started in 1 sec' >>repository/logs/wso2carbon.log\n"
                       "while :; do sleep 0.1; done\n",
