@@ -18,10 +18,11 @@ public:
         m_process.setChildProcessModifier([socket] { ::fcntl(int(socket), F_SETFD, 0); });
         constexpr int kLengthOfFile = 100;
         m_process.start(QStringLiteral("sh"),
-                        {QStringLiteral("-c"), QStringLiteral("read line"), QStringLiteral("java"),
-                         QStringLiteral("-Dcarbon.home=") + home});
+                        {QStringLiteral("-c"), QStringLiteral("echo; read line"),
+                         QStringLiteral("java"), QStringLiteral("-Dcarbon.home=") + home});
         const QByteArray number = QByteArray::number(m_process.processId()) + '\n';
-        if (!m_process.waitForStarted() ||
+        // Qt calls it started before Linux shows its command line.
+        if (!m_process.waitForReadyRead() ||
             !writeFile(home + QStringLiteral("/wso2carbon.pid"),
                        number.leftJustified(kLengthOfFile, '\0'), kPublicFile))
             qFatal("cannot play the server of %s", qPrintable(home));
