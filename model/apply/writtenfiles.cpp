@@ -65,8 +65,12 @@ Result<QList<WrittenFile>> writtenFiles(const QString &home)
     for (const BackupSet &set : *sets) {
         if (set.state != BackupState::Applied)
             continue;
-        for (const SavedFile &file : set.files)
-            runsOfPath[file.path].append({&set, file});
+        for (const SavedFile &file : set.files) {
+            QList<Run> &runs = runsOfPath[file.path];
+            if (!runs.isEmpty() && runs.last().second.after != file.before)
+                runs.clear(); // somebody edited it in between, and that has to stay
+            runs.append({&set, file});
+        }
     }
     QList<WrittenFile> files;
     for (const auto &runs : std::as_const(runsOfPath)) {

@@ -13,7 +13,9 @@ namespace das {
 /// The three sides of a file that was written into a home.
 struct WrittenFile {
     QString path;     ///< below the home
-    QByteArray stock; ///< before the first run that is not restored; empty where it was not there
+    /// Before the first run that is not restored, or as somebody edited it between two runs; empty
+    /// where it was not there.
+    QByteArray stock;
     int stockMode = 0644;              ///< Unix permission bits
     std::optional<QByteArray> written; ///< by the newest such run; the first apply.sh kept no copy
     QByteArray now;                    ///< empty where it was removed

@@ -44,11 +44,12 @@ is_other() { # MODE BEFORE AFTER PATH
     [ "$4" != "$path" ]
 }
 
-# Sets `stock` to where the file PATH is as it was before our first write, and `is_ours` to 1 where
-# what is there now is what one of our writes left.
+# Sets `stock` to where the file PATH is as it was before our first write, or as somebody edited it
+# between two, and `is_ours` to 1 where what is there now is what one of our writes left since.
 find_stock() { # PATH
     wanted=$1
     stock=
+    left=
     is_ours=0
     now=$(hash_of "$home/$1")
     for name in $writes; do
@@ -60,7 +61,11 @@ find_stock() { # PATH
 
 compare() { # BEFORE AFTER PATH
     if [ "$3" = "$wanted" ]; then
-        stock=${stock:-$step/files/$3}
+        if [ "$1" != "$left" ]; then
+            stock=$step/files/$3
+            is_ours=0
+        fi
+        left=$2
         [ "$now" != "$2" ] || is_ours=1
     fi
 }

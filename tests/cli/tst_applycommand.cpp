@@ -149,6 +149,20 @@ private slots:
         QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
     }
 
+    void an_edit_by_hand_outlasts_all_later_deployments()
+    {
+        const QString file = home(u"receiver1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
+        QCOMPARE(apply().exitCode, int(ExitDone));
+        QVERIFY_OK(writeFile(file, readFile(file).value() + "<!-- by hand -->", kPublicFile));
+        for (const QString &domain : {u"second.domain"_s, u"third.domain"_s}) {
+            m_plan.cluster.domain = domain;
+            QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
+            QCOMPARE(apply().exitCode, int(ExitDone));
+            QVERIFY(readFile(file).value().contains(domain.toUtf8()));
+            QVERIFY(readFile(file).value().endsWith("<!-- by hand -->"));
+        }
+    }
+
     void secure_vault_can_be_switched_off_again()
     {
         const QByteArray without = readFile(planFile()).value();

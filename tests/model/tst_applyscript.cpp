@@ -106,6 +106,22 @@ private slots:
         QCOMPARE(snapshot(m->home), before);
     }
 
+    void an_edit_between_two_writes_is_not_taken_for_the_stock_file_data() { shells(); }
+    void an_edit_between_two_writes_is_not_taken_for_the_stock_file()
+    {
+        const auto applied = [this](const QByteArray &before, const QByteArray &after) {
+            m->changes.files.first().before = before;
+            m->changes.files.first().after = after;
+            m->unpack();
+            return apply().exitCode;
+        };
+        QCOMPARE(apply().exitCode, 0);
+        ScriptHome::put(m->home + u'/' + m->config, "edited\n");
+        QCOMPARE(applied("edited\n", "edited, changed\n"), 0);
+        QCOMPARE(applied("stock\n", "changed again\n"), 2);
+        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("edited, changed\n"));
+    }
+
     void check_tells_what_is_to_do_and_touches_nothing_data() { shells(); }
     void check_tells_what_is_to_do_and_touches_nothing()
     {

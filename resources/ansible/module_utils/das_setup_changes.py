@@ -97,11 +97,13 @@ def changes_back(home, writes):
 
 def back_to_stock(home, paths):
     """What earlier writes changed and this bundle does not, as apply.sh has it."""
-    stock = {}
+    stock, left = {}, {}
     for write in standing_writes(home):
         with open(os.path.join(home, 'das-setup-backup', write, 'list')) as source:
             for line in source:
-                before, _after, path = line.rstrip('\n').split(' ', 2)
-                stock.setdefault(path, before)
+                before, after, path = line.rstrip('\n').split(' ', 2)
+                if before != left.get(path):
+                    stock[path] = before
+                left[path] = after
     return [path for path, before in sorted(stock.items()) if path not in paths and before != '-'
             and hashlib.sha256(read(os.path.join(home, path)) or b'').hexdigest() != before]
