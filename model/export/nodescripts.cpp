@@ -22,6 +22,11 @@ QString resourceText(const QString &name)
     return QString::fromUtf8(readFile(u":/das/scripts/"_s + name).value_or(QByteArray()));
 }
 
+QString commonText()
+{
+    return resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"common.sh"_s);
+}
+
 QString assignment(QLatin1StringView variable, const QString &value)
 {
     return variable + u'=' + shellQuoted(value) + u'\n';
@@ -104,7 +109,7 @@ QByteArray applyScript(const ProductProfile &profile, const ClusterPlan &plan, c
     const QString link = runsSpark ? plan.spark.symbolicLink : QString();
     const QString text = scriptHead(node) + packHead(profile) +
                          assignment("symbolic_link"_L1, link) + fileTable(changes, sums) + u'\n' +
-                         resourceText(u"common.sh"_s) + u'\n' + resourceText(u"apply.sh"_s);
+                         commonText() + u'\n' + resourceText(u"apply.sh"_s);
     return text.toUtf8();
 }
 
@@ -114,7 +119,7 @@ QByteArray rollbackScript(const ProductProfile &profile, const ClusterPlan &plan
     // Also where this node has no link: the script may be run on one that left the plan.
     const QString text = scriptHead(node) + packHead(profile) +
                          assignment("symbolic_link"_L1, plan.spark.symbolicLink) + u'\n' +
-                         resourceText(u"common.sh"_s) + u'\n' + resourceText(u"rollback.sh"_s);
+                         commonText() + u'\n' + resourceText(u"rollback.sh"_s);
     return text.toUtf8();
 }
 
@@ -134,7 +139,7 @@ QByteArray jobScript(const ProductProfile &profile, const NodePlan &node)
 {
     const QString text = scriptHead(node) + packHead(profile) +
                          assignment("log"_L1, logFile(profile)) + u'\n' +
-                         resourceText(u"common.sh"_s) + u'\n' + resourceText(u"server.sh"_s) +
+                         commonText() + u'\n' + resourceText(u"server.sh"_s) +
                          u'\n' + resourceText(u"job.sh"_s);
     return text.toUtf8();
 }
@@ -147,7 +152,7 @@ QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node, bo
         assignment("product"_L1, profile.title) + assignment("launcher"_L1, profile.launcher) +
         assignment("options"_L1, options.join(u' ')) +
         assignment("spark_address"_L1, sparkAddress(profile, node)) + u'\n' +
-        resourceText(u"common.sh"_s) + u'\n' + resourceText(u"service.sh"_s);
+        commonText() + u'\n' + resourceText(u"service.sh"_s);
     return text.toUtf8();
 }
 

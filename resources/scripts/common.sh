@@ -18,19 +18,6 @@ suffix=.das-setup-new # no file the product looks for ends so
 
 trap '' PIPE # whoever reads this may go away in the middle
 
-say() {
-    printf '%s\n' "$*" 2>/dev/null || :
-}
-
-complain() {
-    printf '%s: %s\n' "$0" "$*" >&2 || :
-}
-
-refuse() {
-    complain "$*"
-    exit 2
-}
-
 # Prints the SHA-256 of the file $1, or - where there is none.
 hash_of() {
     if [ ! -f "$1" ]; then
@@ -78,35 +65,6 @@ find_home() {
     else
         link_target=$home
     fi
-}
-
-# Sets `owner` and `account`, the number and the name of whom the home belongs to.
-find_owner() {
-    read -r _ _ owner group _ <<NUMBERS
-$(ls -ldn -- "$home")
-NUMBERS
-    read -r _ _ account _ <<NAMES
-$(ls -ld -- "$home")
-NAMES
-    user=$(id -u)
-    if [ "$user" != 0 ] && [ "$user" != "$owner" ]; then
-        refuse "$home belongs to user $owner: run this as that user or as root"
-    fi
-    become=
-    if [ "$user" != "$owner" ]; then
-        groups=--init-groups
-        main=$(id -g -- "$account" 2>/dev/null) || { main=$group && groups=--clear-groups; }
-        become="/usr/bin/setpriv --reuid=$owner --regid=$main $groups"
-        as_owner true 2>/dev/null || become="su -s /usr/bin/env -- $account" # busybox has another setpriv
-        as_owner true || refuse "root cannot become user $owner here: run this as that user"
-    fi
-}
-
-# as_owner COMMAND...: runs it as the owner of the home. Root does nothing below it, where each name
-# may be a link that leads to files of others.
-as_owner() {
-    # shellcheck disable=SC2086 # these are words
-    $become "$@"
 }
 
 # go_on_as_owner ARGUMENTS: runs this script again, as the owner of the home, who may not be able to
