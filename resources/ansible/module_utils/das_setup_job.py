@@ -47,6 +47,7 @@ class Job(object):
         self.home = module.params['home']
         self.folder = os.path.join(self.home, 'das-setup-backup', 'job')
         self.about = self.read()[0]
+        self.process = None  # of a job that was begun here
         self.is_begun = self.about.get('id', '') == module.params['id']
         if not self.is_begun and not wait(lambda: not is_at_work(self.home), 2 * module.params['timeout']):
             raise Refused('another deployment is still running there')
@@ -86,14 +87,16 @@ class Job(object):
             os.setsid()
             os.umask(self.module.umask)
         with open(os.devnull) as nothing:
-            subprocess.Popen(['sh', own + '/bundle' + SCRIPT, self.home] + steps, stdin=nothing, stdout=said, stderr=said,
-                             close_fds=True, cwd='/', env=environment, preexec_fn=detach)
+            self.process = subprocess.Popen(['sh', own + '/bundle' + SCRIPT, self.home] + steps, stdin=nothing, stdout=said,
+                                            stderr=said, close_fds=True, cwd='/', env=environment, preexec_fn=detach)
         said.close()
 
     def end(self):
         """What it said, once it has done its steps; else it is refused, and says how the server is now."""
         while self.read()[2] is None:
-            if not is_at_work(self.home) and self.read()[2] is None:
+            # Linux shows the command line of a new process only after a moment.
+            runs = self.process.poll() is None if self.process else is_at_work(self.home)
+            if not runs and self.read()[2] is None:
                 raise Refused('the connection was lost: its files are all old or all new; deploy again to continue')
             time.sleep(0.5)
         lines, code = self.read()[1:]
