@@ -22,6 +22,7 @@ add_library(das_cli STATIC
     cli/rolloutcommand.cpp
     cli/samplecommand.cpp
     cli/secretsource.cpp
+    cli/snapshotcommand.cpp
     cli/verifycommand.cpp
 )
 target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})

@@ -56,6 +56,7 @@ set(sources
     pack/packsource.cpp
     pack/keystore.cpp
     pack/packsurvey.cpp
+    pack/snapshot.cpp
     pack/stockvalues.cpp
     home/datasources.cpp
     home/homefiles.cpp
@@ -67,6 +68,7 @@ set(sources
     change/computechanges.cpp
     change/fileediting.cpp
     change/linediff.cpp
+    change/peerfiles.cpp
     apply/applyhomes.cpp
     apply/asowner.cpp
     apply/backupset.cpp
@@ -151,13 +153,16 @@ set(sources
     import/homeroles.cpp
     import/homesettings.cpp
     import/importhomes.cpp
+    import/keptsnapshots.cpp
     import/planneddatabases.cpp
     import/planslot.cpp
     import/planvalues.cpp
     import/registrychecks.cpp
+    rollout/nodesnapshots.cpp
     rollout/nodesurvey.cpp
     rollout/hostkeys.cpp
     rollout/leftnodes.cpp
+    rollout/remoteimport.cpp
     rollout/rollout.cpp
     rollout/rolloutschedule.cpp
     rollout/rolloutprogress.cpp

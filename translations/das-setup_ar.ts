@@ -4639,10 +4639,6 @@
         <translation>عرض ما سيتغير بصيغة unified diff</translation>
     </message>
     <message>
-        <source>Compares the plan with the installation folders on this computer, or with the original files. Exit code 1: there are differences.</source>
-        <translation>يُقرأ مجلد تثبيت العقدة إن كان موجودًا على هذا الجهاز، وإلا فحزمة المنتج. تُحجب كلمات المرور. رمز الخروج 1: يوجد فرق.</translation>
-    </message>
-    <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
         <translation>لما كتبه apply: الأصلي مقابل المكتوب، والمكتوب مقابل الموجود الآن؛ رمز الخروج 1 إذا عُدّل ملف بعد ذلك</translation>
     </message>
@@ -4753,10 +4749,6 @@
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
         <translation>توضع في الخطة القيم التي ترد في معظم مجلدات التثبيت. لا تُقرأ أي كلمة مرور. رمز الخروج 1: يوجد خطأ.</translation>
-    </message>
-    <message>
-        <source>The installation folders of the nodes</source>
-        <translation>مجلدات تثبيت عقد العنقود</translation>
     </message>
     <message>
         <source>The plan file to create</source>
@@ -6860,10 +6852,6 @@
         <translation>تُبقي الخطة إعدادات كل عقدة. لن تنضم العقدة الجديدة.</translation>
     </message>
     <message>
-        <source>Copy the clustering section of axis2.xml from a running node</source>
-        <translation>انسخ قسم clustering في axis2.xml من عقدة عاملة</translation>
-    </message>
-    <message>
         <source>A table name is too long for this version of Oracle</source>
         <translation>اسم جدول أطول مما يقبله هذا الإصدار من Oracle</translation>
     </message>
@@ -6926,6 +6914,141 @@
     <message>
         <source>This node waited for an indexer that had left</source>
         <translation>انتظرت هذه العقدة مفهرسًا غادر العنقود</translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped; %1 answers the question: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signs in to the other members without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints a script that takes a snapshot on a node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not copied, because %2 has other roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is installed already; create bundles without the whole product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan to start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the snapshot is incomplete or was edited; create it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>contains several servers; give snapshot.sh the folder of one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a new node; choose a product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The member %1 was not imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import again, and enter its address too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no node was imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sent no snapshot in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs servers of several clusters; enter one of them: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no server of this cluster was found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, which is not another node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would start from the original files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It would lack the keystores, user stores and jars of the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the settings of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -7585,10 +7708,6 @@ before: %2</source>
         <translation>التغييرات</translation>
     </message>
     <message>
-        <source>All changes to the original files. Nothing has been deployed yet.</source>
-        <translation>كل سطر سيختلف عن حزمة المنتج. لم يُكتب شيء بعد.</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>تجري المقارنة</translation>
     </message>
@@ -7703,6 +7822,10 @@ before: %2</source>
     <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>تجري المقارنة بحزمة المنتج: %1 من %2 من العقد</translation>
+    </message>
+    <message>
+        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10117,6 +10240,14 @@ before: %2</source>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
         <translation>سجل Registry الخاص بالعقدة: WSO2_CARBON_DB في master-datasources.xml. إذا استخدمت عقدتان قاعدة بيانات واحدة أفسدت كل منهما سجل الأخرى. ولا تُستخدم ما دامت صفحة «قواعد البيانات» تُبقي كل سجل في مجلد تثبيته.</translation>
     </message>
+    <message>
+        <source>Settings from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -10729,20 +10860,12 @@ before: %2</source>
         <translation>استيراد عنقود موجود</translation>
     </message>
     <message>
-        <source>Add the installation folder of each node, or a copy of it. You can also drop folders here. DAS Setup does not change them and does not import passwords.</source>
-        <translation>أضف مجلد تثبيت كل عقدة أو نسخة منه. يمكنك أيضًا إفلات المجلدات هنا. لا يغيّرها DAS Setup ولا يستورد كلمات مرور.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
         <translation>تجري القراءة. يمكنك متابعة العمل.</translation>
-    </message>
-    <message>
-        <source>Add one installation folder per node.</source>
-        <translation>لكل عقدة في العنقود مجلد تثبيت واحد.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -10770,6 +10893,72 @@ before: %2</source>
     <message>
         <source>&amp;Add folder...</source>
         <translation>إ&amp;ضافة مجلد...</translation>
+    </message>
+    <message>
+        <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sudo password on the nodes. It is not saved.</source>
+        <translation type="unfinished">ما يطلبه sudo على العقد. تُحفظ في الذاكرة فقط.</translation>
+    </message>
+    <message>
+        <source>One &amp;node, over SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Skip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password for sudo on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys. Trust them?</source>
+        <translation type="unfinished">
+            <numerusform>يعرف SSH كل المضيفين.</numerusform>
+            <numerusform>لا يعرف SSH هذا المضيف بعد. هل تثق به؟</numerusform>
+            <numerusform>لا يعرف SSH هذين المضيفين بعد. هل تثق بهما؟</numerusform>
+            <numerusform>لا يعرف SSH %n مضيفين بعد. هل تثق بهم؟</numerusform>
+            <numerusform>لا يعرف SSH %n مضيفًا بعد. هل تثق بهم؟</numerusform>
+            <numerusform>لا يعرف SSH %n مضيف بعد. هل تثق بهم؟</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter USER@HOST, or add one installation folder per node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -38,6 +38,13 @@
             <numerusform>%n nodes are not in the plan. Stop their servers and restore the original files?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -562,6 +569,20 @@
         <translation>
             <numerusform>Import %n node</numerusform>
             <numerusform>Import %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys. Trust them?</source>
+        <translation type="unfinished">
+            <numerusform>%n unknown host key. Trust it?</numerusform>
+            <numerusform>%n unknown host keys. Trust them?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
         </translation>
     </message>
 </context>

@@ -4631,10 +4631,6 @@
         <translation>Montrer ce qui changerait, au format diff unifié</translation>
     </message>
     <message>
-        <source>Compares the plan with the installation folders on this computer, or with the original files. Exit code 1: there are differences.</source>
-        <translation>L’installation d’un nœud est lue si c’est un dossier de cette machine, sinon le pack du produit. Les mots de passe sont masqués. Code de sortie 1&#xa0;: il y a une différence.</translation>
-    </message>
-    <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
         <translation>De ce qu’apply a écrit&#xa0;: l’origine face à l’écrit, puis l’écrit face à l’état actuel&#xa0;; sortie 1 si un fichier a été modifié depuis</translation>
     </message>
@@ -4745,10 +4741,6 @@
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
         <translation>Ce que dit la majorité des installations va dans le plan. Aucun mot de passe n’est lu. Code de sortie 1&#xa0;: il y a une erreur.</translation>
-    </message>
-    <message>
-        <source>The installation folders of the nodes</source>
-        <translation>Les installations des nœuds du cluster</translation>
     </message>
     <message>
         <source>The plan file to create</source>
@@ -6840,10 +6832,6 @@
         <translation>Le plan conserve ceux de chaque nœud. Un nouveau nœud ne rejoindrait pas le cluster.</translation>
     </message>
     <message>
-        <source>Copy the clustering section of axis2.xml from a running node</source>
-        <translation>Copiez la section clustering d’axis2.xml depuis un nœud en service</translation>
-    </message>
-    <message>
         <source>A table name is too long for this version of Oracle</source>
         <translation>Un nom de table est trop long pour cette version d’Oracle</translation>
     </message>
@@ -6906,6 +6894,137 @@
     <message>
         <source>This node waited for an indexer that had left</source>
         <translation>Ce nœud a attendu un indexeur qui était parti</translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped; %1 answers the question: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signs in to the other members without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints a script that takes a snapshot on a node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not copied, because %2 has other roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is installed already; create bundles without the whole product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan to start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the snapshot is incomplete or was edited; create it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>contains several servers; give snapshot.sh the folder of one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a new node; choose a product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The member %1 was not imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import again, and enter its address too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no node was imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sent no snapshot in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs servers of several clusters; enter one of them: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no server of this cluster was found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, which is not another node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would start from the original files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It would lack the keystores, user stores and jars of the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the settings of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -7505,10 +7624,6 @@ avant&#xa0;: %2</translation>
         <translation>Modifications</translation>
     </message>
     <message>
-        <source>All changes to the original files. Nothing has been deployed yet.</source>
-        <translation>Toutes les lignes qui différeront du pack du produit. Rien n’a encore été écrit.</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>Comparaison</translation>
     </message>
@@ -7623,6 +7738,10 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>Comparaison avec le pack du produit&#xa0;: %1 nœuds sur %2</translation>
+    </message>
+    <message>
+        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9861,6 +9980,14 @@ avant&#xa0;: %2</translation>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
         <translation>Le registre propre au nœud : WSO2_CARBON_DB dans master-datasources.xml. Deux nœuds qui partagent une base de données abîment leurs registres. Elle n’est pas utilisée tant que la page « Bases de données » laisse chaque registre dans son installation.</translation>
     </message>
+    <message>
+        <source>Settings from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -10457,20 +10584,12 @@ avant&#xa0;: %2</translation>
         <translation>Importer un cluster existant</translation>
     </message>
     <message>
-        <source>Add the installation folder of each node, or a copy of it. You can also drop folders here. DAS Setup does not change them and does not import passwords.</source>
-        <translation>Ajoutez le dossier d’installation de chaque nœud, ou une copie. Vous pouvez aussi déposer des dossiers ici. DAS Setup ne les modifie pas et n’importe aucun mot de passe.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Annuler</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
         <translation>Lecture en cours. Vous pouvez continuer à travailler.</translation>
-    </message>
-    <message>
-        <source>Add one installation folder per node.</source>
-        <translation>Un cluster a une installation par nœud.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -10494,6 +10613,64 @@ avant&#xa0;: %2</translation>
     <message>
         <source>&amp;Add folder...</source>
         <translation>&amp;Ajouter un dossier...</translation>
+    </message>
+    <message>
+        <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sudo password on the nodes. It is not saved.</source>
+        <translation type="unfinished">Ce que sudo demande sur les nœuds. Il est gardé uniquement en mémoire.</translation>
+    </message>
+    <message>
+        <source>One &amp;node, over SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Skip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password for sudo on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys. Trust them?</source>
+        <translation type="unfinished">
+            <numerusform>SSH ne connaît pas encore %n hôte. Lui faire confiance&#xa0;?</numerusform>
+            <numerusform>SSH ne connaît pas encore %n hôtes. Leur faire confiance&#xa0;?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter USER@HOST, or add one installation folder per node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

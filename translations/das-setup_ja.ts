@@ -4629,10 +4629,6 @@
         <translation>変更される内容を unified diff で表示します</translation>
     </message>
     <message>
-        <source>Compares the plan with the installation folders on this computer, or with the original files. Exit code 1: there are differences.</source>
-        <translation>ノードのインストールフォルダーがこのコンピューターのフォルダーであればそれを、そうでなければ製品パックを読み取ります。パスワードは伏せ字にします。終了コード 1: 差分があります。</translation>
-    </message>
-    <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
         <translation>apply が書き込んだ内容について、標準と書き込み時、書き込み時と現在の差分を表示します。その後に編集されたファイルがあれば終了コードは 1 です</translation>
     </message>
@@ -4743,10 +4739,6 @@
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
         <translation>多数のインストールフォルダーの値がプランに入ります。パスワードは読み取りません。終了コード 1: エラーがあります。</translation>
-    </message>
-    <message>
-        <source>The installation folders of the nodes</source>
-        <translation>クラスターのノードのインストールフォルダー</translation>
     </message>
     <message>
         <source>The plan file to create</source>
@@ -6835,10 +6827,6 @@
         <translation>プランは各ノードの設定を維持します。新しいノードは参加できません。</translation>
     </message>
     <message>
-        <source>Copy the clustering section of axis2.xml from a running node</source>
-        <translation>稼働中のノードから axis2.xml の clustering セクションをコピーしてください</translation>
-    </message>
-    <message>
         <source>A table name is too long for this version of Oracle</source>
         <translation>このバージョンの Oracle にはテーブル名が長すぎます</translation>
     </message>
@@ -6901,6 +6889,136 @@
     <message>
         <source>This node waited for an indexer that had left</source>
         <translation>このノードは離脱したインデクサーを待機しました</translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped; %1 answers the question: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signs in to the other members without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints a script that takes a snapshot on a node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not copied, because %2 has other roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is installed already; create bundles without the whole product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan to start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the snapshot is incomplete or was edited; create it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>contains several servers; give snapshot.sh the folder of one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a new node; choose a product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The member %1 was not imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import again, and enter its address too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no node was imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sent no snapshot in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs servers of several clusters; enter one of them: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no server of this cluster was found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, which is not another node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would start from the original files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It would lack the keystores, user stores and jars of the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the settings of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -7485,10 +7603,6 @@ before: %2</source>
         <translation>変更</translation>
     </message>
     <message>
-        <source>All changes to the original files. Nothing has been deployed yet.</source>
-        <translation>製品パックから変わるすべての行です。まだ何も書き込んでいません。</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>比較中</translation>
     </message>
@@ -7603,6 +7717,10 @@ before: %2</source>
     <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>製品パックと比較中: %1 / %2 ノード</translation>
+    </message>
+    <message>
+        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9797,6 +9915,14 @@ before: %2</source>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
         <translation>ノード自身のレジストリです。master-datasources.xml の WSO2_CARBON_DB に当たります。2 つのノードが 1 つのデータベースを使うと、互いのレジストリを壊します。「データベース」ページで各レジストリをインストールフォルダーに置いている間は使われません。</translation>
     </message>
+    <message>
+        <source>Settings from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -10389,20 +10515,12 @@ before: %2</source>
         <translation>既存クラスターのインポート</translation>
     </message>
     <message>
-        <source>Add the installation folder of each node, or a copy of it. You can also drop folders here. DAS Setup does not change them and does not import passwords.</source>
-        <translation>各ノードのインストールフォルダー、またはそのコピーを追加してください。ここにドロップもできます。DAS Setup はフォルダーを変更せず、パスワードもインポートしません。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>キャンセル</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
         <translation>読み取り中です。作業を続けられます。</translation>
-    </message>
-    <message>
-        <source>Add one installation folder per node.</source>
-        <translation>クラスターでは 1 ノードに 1 つのインストールフォルダーがあります。</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -10425,6 +10543,62 @@ before: %2</source>
     <message>
         <source>&amp;Add folder...</source>
         <translation>フォルダーを追加(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sudo password on the nodes. It is not saved.</source>
+        <translation type="unfinished">ノードで sudo が尋ねるパスワードです。メモリーにだけ保持されます。</translation>
+    </message>
+    <message>
+        <source>One &amp;node, over SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Skip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password for sudo on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys. Trust them?</source>
+        <translation type="unfinished">
+            <numerusform>SSH がまだ知らないホストが %n 台あります。信頼しますか?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter USER@HOST, or add one installation folder per node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -4631,10 +4631,6 @@
         <translation>மாறவுள்ளவற்றை unified diff ஆகக் காட்டு</translation>
     </message>
     <message>
-        <source>Compares the plan with the installation folders on this computer, or with the original files. Exit code 1: there are differences.</source>
-        <translation>கணுவின் நிறுவல் கோப்புறை இந்தக் கணினியின் கோப்புறையாக இருந்தால் அது படிக்கப்படும்; இல்லையெனில் தயாரிப்புத் தொகுப்பு படிக்கப்படும். கடவுச்சொற்கள் மறைக்கப்படும். வெளியேறும் குறியீடு 1: வேறுபாடு உள்ளது.</translation>
-    </message>
-    <message>
         <source>Shows what the last deployment changed, and what was edited since</source>
         <translation>apply எழுதியவற்றில்: மூலத்துக்கும் எழுதியதற்கும், எழுதியதற்கும் இப்போது உள்ளதற்கும் இடையிலான வேறுபாடு; பின்னர் ஒரு கோப்பு திருத்தப்பட்டிருந்தால் வெளியேறும் குறியீடு 1</translation>
     </message>
@@ -4745,10 +4741,6 @@
     <message>
         <source>The plan takes the value that most nodes have. Passwords are not imported. Exit code 1: an error was found.</source>
         <translation>பெரும்பாலான நிறுவல் கோப்புறைகள் கூறுவது திட்டத்தில் இடம்பெறும். கடவுச்சொல் எதுவும் படிக்கப்படாது. வெளியேறும் குறியீடு 1: பிழை உள்ளது.</translation>
-    </message>
-    <message>
-        <source>The installation folders of the nodes</source>
-        <translation>கிளஸ்டரின் கணுக்களுடைய நிறுவல் கோப்புறைகள்</translation>
     </message>
     <message>
         <source>The plan file to create</source>
@@ -6840,10 +6832,6 @@
         <translation>திட்டம் ஒவ்வொரு கணுவின் அமைப்புகளையும் வைத்திருக்கும். புதிய கணு சேராது.</translation>
     </message>
     <message>
-        <source>Copy the clustering section of axis2.xml from a running node</source>
-        <translation>இயங்கும் கணுவிலிருந்து axis2.xml இன் clustering பகுதியை நகலெடுக்கவும்</translation>
-    </message>
-    <message>
         <source>A table name is too long for this version of Oracle</source>
         <translation>இந்த Oracle பதிப்புக்கு ஓர் அட்டவணைப் பெயர் மிக நீளமானது</translation>
     </message>
@@ -6906,6 +6894,137 @@
     <message>
         <source>This node waited for an indexer that had left</source>
         <translation>வெளியேறிய குறியீட்டாக்கிக்காக இந்தக் கணு காத்திருந்தது</translation>
+    </message>
+    <message>
+        <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped; %1 answers the question: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Password for sudo on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Signs in to the other members without asking</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prints a script that takes a snapshot on a node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As on %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not copied, because %2 has other roles</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is installed already; create bundles without the whole product</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the plan to start it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>the snapshot is incomplete or was edited; create it again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>contains several servers; give snapshot.sh the folder of one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is a new node; choose a product pack</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The member %1 was not imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Import again, and enter its address too</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no node was imported</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>sent no snapshot in time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>runs servers of several clusters; enter one of them: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no server of this cluster was found</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes the settings of %2, which is not another node</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 would start from the original files</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It would lack the keystores, user stores and jars of the others.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Take the settings of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -7505,10 +7624,6 @@ before: %2</source>
         <translation>மாற்றங்கள்</translation>
     </message>
     <message>
-        <source>All changes to the original files. Nothing has been deployed yet.</source>
-        <translation>தயாரிப்புத் தொகுப்பிலிருந்து வேறுபடவுள்ள ஒவ்வொரு வரியும். இன்னும் எதுவும் எழுதப்படவில்லை.</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>ஒப்பிடுகிறது</translation>
     </message>
@@ -7623,6 +7738,10 @@ before: %2</source>
     <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>தயாரிப்புத் தொகுப்புடன் ஒப்பிடுகிறது: %2 கணுக்களில் %1</translation>
+    </message>
+    <message>
+        <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -9861,6 +9980,14 @@ before: %2</source>
         <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
         <translation>கணுவின் சொந்தப் பதிவகம்: master-datasources.xml-இல் WSO2_CARBON_DB. இரண்டு கணுக்கள் ஒரே தரவுத்தளத்தைப் பயன்படுத்தினால் ஒன்றின் பதிவகத்தை மற்றொன்று கெடுக்கும். “தரவுத்தளங்கள்” பக்கம் ஒவ்வொரு பதிவகத்தையும் அதன் நிறுவல் கோப்புறையில் வைத்திருக்கும் வரை இது பயன்படாது.</translation>
     </message>
+    <message>
+        <source>Settings from</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>das::NodeTable</name>
@@ -10457,20 +10584,12 @@ before: %2</source>
         <translation>இருக்கும் கிளஸ்டரை இறக்குமதி செய்</translation>
     </message>
     <message>
-        <source>Add the installation folder of each node, or a copy of it. You can also drop folders here. DAS Setup does not change them and does not import passwords.</source>
-        <translation>ஒவ்வொரு கணுவின் நிறுவல் கோப்புறையை அல்லது அதன் நகலைச் சேர்க்கவும். கோப்புறைகளை இங்கே விடவும் செய்யலாம். DAS Setup அவற்றை மாற்றாது; கடவுச்சொற்களை இறக்குமதி செய்யாது.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>ரத்துசெய்</translation>
     </message>
     <message>
         <source>Importing. You can keep working.</source>
         <translation>படிக்கிறது. நீங்கள் தொடர்ந்து பணியாற்றலாம்.</translation>
-    </message>
-    <message>
-        <source>Add one installation folder per node.</source>
-        <translation>கிளஸ்டரில் ஒவ்வொரு கணுவுக்கும் ஓர் நிறுவல் கோப்புறை உண்டு.</translation>
     </message>
     <message>
         <source>The plan takes the value that most nodes have. Differences are listed for review.</source>
@@ -10494,6 +10613,64 @@ before: %2</source>
     <message>
         <source>&amp;Add folder...</source>
         <translation>கோப்புறை சேர்(&amp;A)...</translation>
+    </message>
+    <message>
+        <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Password for sudo</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The sudo password on the nodes. It is not saved.</source>
+        <translation type="unfinished">கணுக்களில் sudo கேட்கும் கடவுச்சொல். அது நினைவகத்தில் மட்டுமே வைக்கப்படும்.</translation>
+    </message>
+    <message>
+        <source>One &amp;node, over SSH</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Skip</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the password for sudo on %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unknown host keys. Trust them?</source>
+        <translation type="unfinished">
+            <numerusform>இந்த %n ஹோஸ்டை SSH இன்னும் அறியவில்லை. அதை நம்பலாமா?</numerusform>
+            <numerusform>இந்த %n ஹோஸ்ட்களை SSH இன்னும் அறியவில்லை. அவற்றை நம்பலாமா?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sign in to %n more hosts of the cluster?</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter USER@HOST, or add one installation folder per node.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trust</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 #include "plansession.h"
 
 #include "derivedvalues.h"
+#include "import/keptsnapshots.h"
 #include "plan/databases.h"
 #include "plan/planfields.h"
 #include "plan/planjson.h"
@@ -241,9 +242,13 @@ Result<> PlanSession::open(const QString &path)
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
         return tl::unexpected(bytes.error());
-    const Result<ClusterPlan> plan = planFromJson(*bytes, path);
+    Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
+    for (NodePlan &node : plan->nodes) { // save() makes them relative again
+        if (!node.snapshot.isEmpty())
+            node.snapshot = QFileInfo(path).absoluteDir().absoluteFilePath(node.snapshot);
+    }
     start(*plan, false, QFileInfo(path).absoluteFilePath());
     m_fileBytes = *bytes;
     return {};
@@ -253,11 +258,19 @@ Result<> PlanSession::save(const QString &path)
 {
     const QString absolute = QFileInfo(path).absoluteFilePath();
     nameDomain(QFileInfo(path).completeBaseName());
-    const QByteArray bytes = planToJson(m_plan);
+    const Result<ClusterPlan> saved = withSnapshotsBeside(absolute, m_plan);
+    if (!saved)
+        return tl::unexpected(saved.error());
+    const QByteArray bytes = planToJson(*saved);
     if (Result<> written = writeFile(absolute, bytes, kPublicFile); !written)
         return written;
     m_filePath = absolute;
     m_fileBytes = bytes;
+    ClusterPlan moved = m_plan; // a deployment renews the copies that belong to the file
+    for (qsizetype i = 0; i < moved.nodes.size(); ++i)
+        moved.nodes[i].snapshot = resolved(saved->nodes[i].snapshot);
+    if (moved != m_plan)
+        setPlan(moved);
     m_savedAt = QDateTime::currentDateTime();
     setBegunHere(absolute, bytes, m_follows);
     endMerge();

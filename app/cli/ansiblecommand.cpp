@@ -1,6 +1,5 @@
 #include "cli/commands.h"
 #include "export/ansible.h"
-#include "pack/packsurvey.h"
 #include "support/text.h"
 
 namespace das {
@@ -14,13 +13,12 @@ void runAnsible(const CommandArguments &arguments, CommandContext &context)
         return;
     if (const Result<> fits = checkRollout(loaded->plan); !fits)
         return context.stop(ExitUsage, fits.error());
-    const std::unique_ptr<PackSource> pack =
-        openPackOf(*loaded, loaded->resolved(loaded->plan.source), context);
-    if (!pack)
+    const ClusterWork work = loaded->work({});
+    const std::optional<PackSurveys> packs = surveyPacks(startsOfBundles(work), *loaded, context);
+    if (!packs)
         return;
-    warnOfPacks(*loaded, {surveyPack(*pack, *loaded->profile), {}}, context);
-    const Result<WrittenExport> written =
-        writeAnsible(loaded->work({}), *pack, arguments.text(u"--out"_s));
+    warnOfPacks(*loaded, *packs, context);
+    const Result<WrittenExport> written = writeAnsible(work, arguments.text(u"--out"_s));
     if (!written)
         return context.stop(ExitFailure, written.error());
     for (const QString &note : written->notes)

@@ -57,7 +57,7 @@ Result<QList<HomeChanges>> changesOf(const QList<NodeStart> &starts, const Clust
 {
     QList<HomeChanges> homes;
     const auto newTask = [&]() -> NodeTask {
-        return [&](int index, const PackSource & /*pack*/, const NodeChanges &node,
+        return [&](int index, const NodeChanges &node,
                    const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
             return [&homes, &context, node, home = starts[index].path] {
                 for (const QString &note : node.notes)

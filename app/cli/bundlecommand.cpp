@@ -51,7 +51,7 @@ void runBundle(const CommandArguments &arguments, CommandContext &context)
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
     const std::optional<PackSurveys> packs =
-        surveyPacks(startsFromSource(loaded->work({})), *loaded, context);
+        surveyPacks(startsOfBundles(loaded->work({})), *loaded, context);
     if (!packs)
         return;
     const Interruption interruption;

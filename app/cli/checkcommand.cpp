@@ -16,7 +16,7 @@ void runCheck(const CommandArguments &arguments, CommandContext &context)
     const QString source = loaded->resolved(loaded->plan.source);
     JarPlaces places{{}, source, {}};
     for (const NodePlan &node : loaded->plan.nodes)
-        places.homes.append(node.home);
+        places.homes.append(node.files());
     for (const QString &jar : jarsOf(loaded->plan))
         places.named.insert(jar, jar);
     const PackSurveys packs{surveyPackAt(source, loaded->plan.product),

@@ -87,10 +87,11 @@ QString complaint(const CLI::App *program, const CLI::Error &error)
 
 QList<Command> commands()
 {
-    return {sampleCommand(), productsCommand(),  checkCommand(),   explainCommand(),
-            probeCommand(),  diffCommand(),      applyCommand(),   restoreCommand(),
-            bundleCommand(), ansibleCommand(),   rolloutCommand(), diagramCommand(),
-            reportCommand(), databasesCommand(), verifyCommand(),  importCommand()};
+    return {sampleCommand(),  productsCommand(),  checkCommand(),   explainCommand(),
+            probeCommand(),   diffCommand(),      applyCommand(),   restoreCommand(),
+            bundleCommand(),  ansibleCommand(),   rolloutCommand(), diagramCommand(),
+            reportCommand(),  databasesCommand(), verifyCommand(),  importCommand(),
+            snapshotCommand()};
 }
 
 CommandOption planOption()

@@ -119,6 +119,8 @@ std::optional<LoadedPlan> loadPlan(const QString &file, CommandContext &context)
         connection.driverJar = loaded.resolved(connection.driverJar);
     for (QString &jar : loaded.plan.deploymentSync.clientJars)
         jar = loaded.resolved(jar);
+    for (NodePlan &node : loaded.plan.nodes)
+        node.snapshot = loaded.resolved(node.snapshot);
     return loaded;
 }
 
@@ -173,7 +175,7 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Loa
     const QString source = loaded.resolved(loaded.plan.source);
     PackSurveys packs;
     for (const auto &[node, path] : starts) {
-        const bool isSource = path == source && path != node.home;
+        const bool isSource = path == source && path != node.files();
         if (isSource ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openPackOf(loaded, path, context);

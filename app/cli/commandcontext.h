@@ -42,7 +42,7 @@ struct CommandContext {
     void stop(const Error &error);
 };
 
-/// A plan file that was read, with what it points at. The paths of jars are absolute.
+/// A plan file that was read, with what it points at. The paths of jars and snapshots are absolute.
 struct LoadedPlan {
     ClusterPlan plan;
     QString file;

@@ -66,10 +66,13 @@ Command verifyCommand();
 Command ansibleCommand();
 Command rolloutCommand();
 Command importCommand();
+Command snapshotCommand();
 
 /// The options that several verbs have.
 CommandOption planOption();
 CommandOption secretsOption();
 CommandOption jsonOption();
+CommandOption newKeysOption();
+CommandOption settingsOption();
 
 } // namespace das

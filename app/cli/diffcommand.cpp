@@ -7,22 +7,19 @@
 #include "cli/secretsource.h"
 #include "support/text.h"
 
-#include <QFileInfo>
 #include <QJsonObject>
 
 namespace das {
 
 namespace {
 
-/// Each node from its home, if that is a folder of this machine; else from the stock pack.
-QList<NodeStart> startsOf(const QList<NodePlan> &nodes, const QString &source)
+/// Whether somebody else configured these files: then they are compared without the passwords that
+/// nobody gives.
+bool hasOwnPasswords(const NodeStart &start, const PackSurveys &packs)
 {
-    QList<NodeStart> starts;
-    for (const NodePlan &node : nodes) {
-        const bool isHere = !node.home.isEmpty() && QFileInfo(node.home).isDir();
-        starts.append({node, isHere ? node.home : source});
-    }
-    return starts;
+    return !packs.homes.value(start.path).edited.isEmpty() &&
+           (start.path == start.node.snapshot ||
+            writtenFiles(start.path).value_or(QList<WrittenFile>()).isEmpty());
 }
 
 QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff &diff)
@@ -94,20 +91,25 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
         const QString text = Text::tr("node \"%1\" is not in the plan");
         return context.stop(ExitUsage, {text.arg(only), loaded->file});
     }
-    const QList<NodePlan> nodes = nodesNamed(*loaded, only);
     if (arguments.flag(u"--sides"_s))
-        return showSides(nodes, arguments.flag(u"--json"_s), context);
-    const Result<Secrets> secrets =
-        readSecrets(arguments.text(u"--secrets"_s), missingSecrets(loaded->plan, {}), loaded->plan,
-                    context, furtherSecrets(loaded->plan));
-    if (!secrets)
-        return context.stop(ExitUsage, secrets.error());
-
-    const ClusterWork work = loaded->work(*secrets);
-    const QList<NodeStart> starts = startsOf(nodes, work.source);
+        return showSides(nodesNamed(*loaded, only), arguments.flag(u"--json"_s), context);
+    ClusterWork work = loaded->work({});
+    work.isPreview = true;
+    QList<NodeStart> starts = startsAsTheyAre(work);
+    if (!only.isEmpty())
+        starts.removeIf([&only](const NodeStart &start) { return start.node.id != only; });
     const std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
     if (!packs)
         return;
+    const bool hasPasswords = std::ranges::all_of(
+        starts, [&packs](const NodeStart &start) { return hasOwnPasswords(start, *packs); });
+    const QStringList usual = missingSecrets(loaded->plan, {});
+    const Result<Secrets> secrets = readSecrets(
+        arguments.text(u"--secrets"_s), hasPasswords ? QStringList() : usual, loaded->plan, context,
+        (hasPasswords ? usual : QStringList()) + furtherSecrets(loaded->plan));
+    if (!secrets)
+        return context.stop(ExitUsage, secrets.error());
+    work.secrets = *secrets;
     const bool asJson = arguments.flag(u"--json"_s);
     QJsonArray array;
     const auto show = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
@@ -123,7 +125,7 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     };
     const auto newTask = [&show]() -> NodeTask {
         return [&show, compared = std::make_shared<NodeDiffs>()](
-                   int /*index*/, const PackSource & /*pack*/, const NodeChanges &node,
+                   int /*index*/, const NodeChanges &node,
                    const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
@@ -142,19 +144,21 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
 
 Command diffCommand()
 {
-    return {u"diff"_s,
-            Text::tr("Shows every line that will change, as a unified diff"),
-            Text::tr("Compares the plan with the installation folders on this computer, or with "
-                     "the original files. Exit code 1: there are differences."),
-            {u"das-setup diff orders.dasplan --node receiver1"_s,
-             u"das-setup diff orders.dasplan --sides"_s},
-            {planOption(),
-             {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s},
-             {u"--sides"_s, OptionKind::Flag,
-              Text::tr("Shows what the last deployment changed, and what was edited since")},
-             secretsOption(),
-             jsonOption()},
-            runDiff};
+    return {
+        u"diff"_s,
+        Text::tr("Shows every line that will change, as a unified diff"),
+        Text::tr(
+            "Compares the plan with the snapshots, the installation folders on this computer, or "
+            "the original files. Exit code 1: there are differences."),
+        {u"das-setup diff orders.dasplan --node receiver1"_s,
+         u"das-setup diff orders.dasplan --sides"_s},
+        {planOption(),
+         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s},
+         {u"--sides"_s, OptionKind::Flag,
+          Text::tr("Shows what the last deployment changed, and what was edited since")},
+         secretsOption(),
+         jsonOption()},
+        runDiff};
 }
 
 } // namespace das

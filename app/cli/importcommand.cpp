@@ -1,10 +1,14 @@
 #include "cli/commands.h"
 
-#include "import/importhomes.h"
+#include "cli/secretsource.h"
+#include "import/keptsnapshots.h"
 #include "plan/planjson.h"
+#include "rollout/remoteimport.h"
 #include "support/text.h"
 
+#include <QDir>
 #include <QJsonObject>
+#include <QScopeGuard>
 
 #include <algorithm>
 
@@ -31,26 +35,100 @@ void report(const QList<Issue> &issues, bool asJson, CommandContext &context)
         context.printJson(array);
 }
 
-void runImport(const CommandArguments &arguments, CommandContext &context)
+/// Says what the import waits for, and whether it may continue with that.
+bool isAnswered(RemoteImport &remote, const CommandArguments &arguments,
+                const CommandContext &context)
 {
-    const auto opened = openHomes(arguments.list(u"HOME"_s), arguments.text(u"--product"_s));
+    const auto count = static_cast<int>(remote.subjects().size());
+    const auto isAgreed = [&](const QString &word, const QString &option, const QString &question) {
+        for (const QString &subject : remote.subjects())
+            context.message(word.leftJustified(12) + subject);
+        const bool isYes = arguments.flag(option) || context.isAgreed(question);
+        if (!isYes && !context.isAtTerminal())
+            context.message(Text::tr("Skipped; %1 answers the question: %2").arg(option, question));
+        return isYes;
+    };
+    switch (remote.question()) {
+    case RemoteImport::Question::HostKeys:
+        return isAgreed(u"new key"_s, u"--new-keys"_s,
+                        Text::tr("%n unknown host keys. Trust them?", nullptr, count));
+    case RemoteImport::Question::Members:
+        return isAgreed(u"member"_s, u"--yes"_s,
+                        Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
+    case RemoteImport::Question::SudoPassword:
+    case RemoteImport::Question::None:
+        break;
+    }
+    const QString question = Text::tr("Password for sudo on %1").arg(remote.subjects().value(0));
+    const QString password = promptFor(question, context).value_or(QString());
+    remote.setSudoPassword(password);
+    if (password.isEmpty())
+        context.message(Text::tr("Skipped: %1 needs a password for sudo, or another SSH user")
+                            .arg(remote.subjects().value(0)));
+    return !password.isEmpty();
+}
+
+std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const QStringList &paths,
+                                             const QString &folder,
+                                             const CommandArguments &arguments,
+                                             CommandContext &context)
+{
+    RemoteImport remote(addresses, arguments.text(u"--settings"_s));
+    const auto always = [] { return true; };
+    Result<> ran = remote.run(always);
+    for (; ran && remote.question() != RemoteImport::Question::None; ran = remote.run(always)) {
+        if (!isAnswered(remote, arguments, context))
+            remote.decline();
+    }
+    const Result<ImportedCluster> imported =
+        ran.and_then([&] { return remote.import(folder, arguments.text(u"--product"_s), paths); });
+    if (!imported)
+        context.stop(ExitFailure, imported.error());
+    return imported ? std::optional(*imported) : std::nullopt;
+}
+
+std::optional<ImportedCluster>
+importPaths(const QStringList &paths, const CommandArguments &arguments, CommandContext &context)
+{
+    const auto opened = openHomes(paths, arguments.text(u"--product"_s));
     if (!opened) {
         context.stop(opened.error().isUnsupported ? ExitUsage : ExitFailure, opened.error().error);
         if (!opened.error().candidates.isEmpty())
             context.message(Text::tr("Choose the product: --product %1")
                                 .arg(opened.error().candidates.join(u" | "_s)));
-        return;
+        return std::nullopt;
     }
     const Result<ImportedCluster> imported = importHomes(*opened);
     if (!imported)
-        return context.stop(ExitFailure, imported.error());
+        context.stop(ExitFailure, imported.error());
+    return imported ? std::optional(*imported) : std::nullopt;
+}
+
+void runImport(const CommandArguments &arguments, CommandContext &context)
+{
+    QStringList addresses;
+    QStringList paths;
+    for (const QString &word : arguments.list(u"HOME"_s))
+        (isSshAddress(word) && !QFileInfo::exists(word) ? addresses : paths).append(word);
+    const QString file = arguments.text(u"--out"_s);
+    const QString folder = newSnapshotFolder();
+    // Without a file, the plan that is printed names them there.
+    const auto tidy =
+        qScopeGuard([&] { return file.isEmpty() || QDir(folder).removeRecursively(); });
+    const std::optional<ImportedCluster> imported =
+        addresses.isEmpty() ? importPaths(paths, arguments, context)
+                            : importOverSsh(addresses, paths, folder, arguments, context);
+    if (!imported)
+        return;
     const bool asJson = arguments.flag(u"--json"_s);
-    const QByteArray plan = planToJson(imported->plan);
-    if (const QString file = arguments.text(u"--out"_s); !file.isEmpty()) {
-        if (!context.write(file, plan))
+    if (!file.isEmpty()) {
+        const Result<ClusterPlan> plan = withSnapshotsBeside(file, imported->plan);
+        if (!plan)
+            return context.stop(ExitFailure, plan.error());
+        if (!context.write(file, planToJson(*plan)))
             return;
     } else if (!asJson) {
-        context.printJson(plan);
+        context.printJson(planToJson(imported->plan));
     }
     report(imported->issues, asJson, context);
 }
@@ -59,19 +137,25 @@ void runImport(const CommandArguments &arguments, CommandContext &context)
 
 Command importCommand()
 {
-    return {u"import"_s,
-            Text::tr("Imports an existing cluster into a plan, and lists its issues"),
-            Text::tr("The plan takes the value that most nodes have. Passwords are not imported. "
-                     "Exit code 1: an error was found."),
-            {u"das-setup import /srv/receiver1/das /srv/receiver2/das --out found.dasplan"_s,
-             u"das-setup diff found.dasplan"_s},
-            {{u"HOME"_s, OptionKind::List, Text::tr("The installation folders of the nodes")},
-             {u"--out"_s, OptionKind::Text, Text::tr("The plan file to create"), u"FILE"_s},
-             {u"--product"_s, OptionKind::Text,
-              Text::tr("The product, if it is not detected. For ids, see `das-setup products`"),
-              u"ID"_s},
-             jsonOption()},
-            runImport};
+    return {
+        u"import"_s,
+        Text::tr("Imports an existing cluster into a plan, and lists its issues"),
+        Text::tr("The plan takes the value that most nodes have. Passwords are not imported. "
+                 "Exit code 1: an error was found."),
+        {u"das-setup import admin@192.0.2.11 --out found.dasplan"_s,
+         u"das-setup import /srv/receiver1/das /srv/receiver2/das --out found.dasplan"_s,
+         u"das-setup diff found.dasplan"_s},
+        {{u"HOME"_s, OptionKind::List,
+          Text::tr("USER@HOST of a node, or the installation folders or snapshots of all nodes")},
+         {u"--out"_s, OptionKind::Text, Text::tr("The plan file to create"), u"FILE"_s},
+         {u"--product"_s, OptionKind::Text,
+          Text::tr("The product, if it is not detected. For ids, see `das-setup products`"),
+          u"ID"_s},
+         {u"--yes"_s, OptionKind::Flag, Text::tr("Signs in to the other members without asking")},
+         newKeysOption(),
+         settingsOption(),
+         jsonOption()},
+        runImport};
 }
 
 } // namespace das

@@ -190,7 +190,8 @@ void runRollout(const CommandArguments &arguments, CommandContext &context)
         return context.stop(ExitUsage, fits.error());
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return context.stop(ExitUsage, ansible.error());
-    if (!openPackOf(*loaded, loaded->resolved(loaded->plan.source), context))
+    if (const QString source = loaded->resolved(loaded->plan.source);
+        !source.isEmpty() && !openPackOf(*loaded, source, context))
         return;
     if (arguments.flag(u"--back"_s) && arguments.flag(u"--dry-run"_s))
         return context.stop(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
@@ -199,7 +200,7 @@ void runRollout(const CommandArguments &arguments, CommandContext &context)
     if (kind == RolloutKind::Rollout || kind == RolloutKind::DryRun) {
         const Result<Secrets> found =
             readSecrets(arguments.text(u"--secrets"_s), missingSecrets(loaded->plan, {}),
-                        loaded->plan, context);
+                        loaded->plan, context, furtherSecrets(loaded->plan));
         if (!found)
             return context.stop(ExitUsage, found.error());
         secrets = *found;
@@ -238,6 +239,19 @@ void runRollout(const CommandArguments &arguments, CommandContext &context)
 
 } // namespace
 
+CommandOption newKeysOption()
+{
+    return {u"--new-keys"_s, OptionKind::Flag,
+            Text::tr("Trusts unknown host keys. A changed host key is always rejected")};
+}
+
+CommandOption settingsOption()
+{
+    return {u"--settings"_s, OptionKind::Text,
+            Text::tr("Settings for the playbooks, as in settings.yml of `das-setup ansible`"),
+            u"FILE"_s};
+}
+
 Command rolloutCommand()
 {
     return {
@@ -266,11 +280,8 @@ Command rolloutCommand()
          {u"--owner"_s, OptionKind::Text,
           Text::tr("The user that runs the servers, if it is not the SSH user. Requires sudo"),
           u"NAME"_s},
-         {u"--new-keys"_s, OptionKind::Flag,
-          Text::tr("Trusts unknown host keys. A changed host key is always rejected")},
-         {u"--settings"_s, OptionKind::Text,
-          Text::tr("Settings for the playbooks, as in settings.yml of `das-setup ansible`"),
-          u"FILE"_s},
+         newKeysOption(),
+         settingsOption(),
          secretsOption()},
         runRollout};
 }

@@ -163,7 +163,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
     if (secrets.contains(first) && !secrets.contains(kDatabasePasswordName))
         secrets.insert(kDatabasePasswordName, secrets.take(first));
     for (const auto &[name, password] : context.streams.environment.asKeyValueRange()) {
-        if (needed.contains(name) && !secrets.contains(name))
+        if ((needed + optional).contains(name) && !secrets.contains(name))
             secrets.insert(name, password);
     }
     if (context.streams.ring != nullptr)

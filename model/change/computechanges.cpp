@@ -1,9 +1,12 @@
 #include "change/computechanges.h"
 
 #include "change/cipheraliases.h"
+#include "change/peerfiles.h"
 #include "document/secretvalues.h"
 #include "home/datasources.h"
 #include "home/readnames.h"
+#include "pack/snapshot.h"
+#include "pack/stockvalues.h"
 #include "plan/databases.h"
 #include "profile/expand.h"
 #include "profile/startline.h"
@@ -85,7 +88,8 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
                 return tl::unexpected(present.error());
             const bool isNew = !present->has_value();
             const QByteArray before = isNew ? QByteArray() : (*present)->bytes;
-            if (!isNew && before == *bytes)
+            // Of jars a snapshot has the names only.
+            if (isNew ? pack.fileNames(copy.to).contains(item[u"fileName"_s]) : before == *bytes)
                 continue;
             const Change change{copy.id, 0, {}, item[u"fileName"_s], profileText(copy.why), false};
             files.append({path, before, *bytes, 0644, isNew, true, {change}});
@@ -136,6 +140,18 @@ Result<> checkAccounts(const Facts &facts, const HomeNames &names)
     return {};
 }
 
+/// The node fills in the secrets of each file from that file alone.
+void checkSecretsStay(NodeChanges &changes)
+{
+    for (const FileChange &file : std::as_const(changes.files)) {
+        changes.unchanged->removeIf([&file](const FileChange &of) { return of.path == file.path; });
+        if (!placesOfSecrets(file.before).contains(placesOfSecrets(file.after)))
+            changes.objection = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
+                                         "`das-setup apply` on the node")
+                                    .arg(changes.nodeId, file.path);
+    }
+}
+
 } // namespace
 
 PackChanges::PackChanges(const ProductProfile &profile, const ClusterPlan &plan,
@@ -153,6 +169,8 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
         if (const Result<> valid = checkPassword(password, name); !valid)
             return tl::unexpected(valid.error());
     }
+    if (!node.like.isEmpty() && editedFiles(m_pack, m_profile).isEmpty())
+        return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     if (!m_names) {
         m_names = readNames(m_pack, m_profile);
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
@@ -163,6 +181,8 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
     const QList<StartFlag> flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
+    if (dynamic_cast<const Snapshot *>(&m_pack) != nullptr)
+        changes.unchanged.emplace();
     for (const FileEdits &file : editsByPath(m_profile, facts)) {
         if (const Result<> changed = changeFile(file, flags, changes); !changed)
             return tl::unexpected(changed.error());
@@ -184,6 +204,8 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
         if (const Result<> stored = storePasswords(m_profile, m_pack, changes); !stored)
             return tl::unexpected(stored.error());
     }
+    if (changes.unchanged)
+        checkSecretsStay(changes);
     return changes;
 }
 
@@ -207,6 +229,8 @@ Result<> PackChanges::changeFile(const FileEdits &file, const QList<StartFlag> &
     if (edited->bytes != present.stock.bytes)
         node.files.append({file.path, present.stock.bytes, edited->bytes,
                            modeAfter(file, present.stock.mode), false, false, edited->changes});
+    else if (node.unchanged)
+        node.unchanged->append({file.path, edited->bytes, edited->bytes, 0644, false, false, {}});
     if (edited->keptCipherTexts > 0)
         node.notes.append(Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
                                    "change one, run ciphertool.sh -Dchange")

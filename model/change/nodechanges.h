@@ -4,6 +4,8 @@
 #include <QList>
 #include <QString>
 
+#include <optional>
+
 namespace das {
 
 /// One value that an edit gives a file.
@@ -34,6 +36,9 @@ struct NodeChanges {
     QList<FileChange> files;
     bool flagsInLauncher = false; ///< the launcher carries the start flags
     QStringList notes; ///< what the user should know, such as an optional file that is absent
+    /// Where they start from a snapshot: its files that the plan needs as they are.
+    std::optional<QList<FileChange>> unchanged = {};
+    QString objection = {}; ///< why they can be shown, but not written
 };
 
 } // namespace das

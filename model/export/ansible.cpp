@@ -82,7 +82,7 @@ QList<BundleFile> unfilledBundle(NodeBundles &bundles, const NodePlan &node,
             continue;
         const QByteArray hash = sha256Of(change.after).toLatin1();
         for (BundleFile &file : files) {
-            if (file.path.startsWith(u"das-setup/"_s))
+            if (file.path.startsWith(u"das-setup/"_s)) // no file of the home holds its hash
                 file.bytes.replace(hash, hashPlaceholder(change.path));
         }
     }
@@ -97,19 +97,38 @@ public:
           m_stage(folder, work),
           m_bundles(m_profile, m_plan)
     {
+        stageFixedFiles();
     }
 
-    Result<> stage(const PackSource &pack, const BundleProgress &progress)
+    /// Where each node is.
+    void stageHosts(const QList<NodeChanges> &changes)
     {
-        stageFixedFiles();
-        const Secrets placeholders = passwordPlaceholders(m_plan);
-        PackChanges packChanges(m_profile, m_plan, placeholders, pack);
+        const QStringList hosts = ansibleHosts(m_plan);
+        for (qsizetype i = 0; i < hosts.size(); ++i)
+            add(u"host_vars/"_s + hosts[i] + u"/plan.yml"_s,
+                ansibleHostVars(m_profile, m_plan, m_plan.nodes[i], changes[i]));
+    }
+
+    Result<> stageBundles(ClusterWork work, const BundleProgress &progress)
+    {
+        // What nodes have of their own keeps the further passwords that nobody gave.
+        ClusterWork keeping = work;
+        keeping.secrets = passwordPlaceholders(m_plan);
+        for (const QString &name : furtherSecrets(m_plan)) {
+            if (!work.secrets.contains(name) && !work.isPreview)
+                keeping.secrets.remove(name);
+        }
+        work.secrets = passwordPlaceholders(m_plan);
+        WorkChanges ofPack(work);
+        WorkChanges ofNodes(keeping);
+        const QList<NodeStart> starts = startsOfBundles(work);
         const QStringList hosts = ansibleHosts(m_plan);
         for (qsizetype i = 0; i < hosts.size() && m_stage.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i), int(hosts.size()), node.id))
                 return fail(Text::tr("stopped; nothing was changed"));
-            Result<NodeChanges> changes = packChanges.of(node);
+            Result<NodeChanges> changes =
+                (node.snapshot.isEmpty() && node.like.isEmpty() ? ofPack : ofNodes).of(starts[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, hosts[i], *changes); !staged)
@@ -117,8 +136,10 @@ public:
             changes->files.clear(); // what follows does not look at them
             m_changes.append(std::move(*changes));
         }
-        if (m_stage.check())
+        if (m_stage.check()) {
+            stageHosts(m_changes);
             stageClusterFolder();
+        }
         return m_stage.check();
     }
 
@@ -153,6 +174,7 @@ private:
         for (const QString &name : playbookFiles())
             add(name, resource(name));
         add(u"inventory.yml"_s, ansibleInventory(m_plan));
+        add(u"bundles/snapshot.sh"_s, snapshotScript({m_profile}));
         const QString all = u"group_vars/all/"_s;
         add(all + u"plan.yml"_s, ansibleGroupVars(m_profile, m_plan));
         addOnce(all + kSettings, resource(kSettings), kPublicFile);
@@ -185,8 +207,6 @@ private:
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());
         add(u"bundles/"_s + host + u".service.sh"_s,
             serviceScript(m_profile, node, changes.flagsInLauncher));
-        add(u"host_vars/"_s + host + u"/plan.yml"_s,
-            ansibleHostVars(m_profile, m_plan, node, changes));
         return {};
     }
 
@@ -210,13 +230,20 @@ Result<> checkRollout(const ClusterPlan &plan)
         "password on each host; create bundles and follow the runbook, or turn Secure Vault off"));
 }
 
-Result<WrittenExport> writeAnsible(const ClusterWork &work, const PackSource &pack,
-                                   const QString &folder, const BundleProgress &progress)
+Result<> writePlaybooks(const ClusterWork &work, const QString &folder)
+{
+    AnsibleExport playbooks(work, folder);
+    playbooks.stageHosts(launcherChanges(*work.profile, work.plan));
+    return playbooks.place().map([](const QStringList & /*paths*/) {});
+}
+
+Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
+                                   const BundleProgress &progress)
 {
     if (const Result<> fits = checkRollout(work.plan); !fits)
         return tl::unexpected(fits.error());
     AnsibleExport rollout(work, folder);
-    if (const Result<> staged = rollout.stage(pack, progress); !staged)
+    if (const Result<> staged = rollout.stageBundles(work, progress); !staged)
         return tl::unexpected(staged.error());
     Result<QStringList> paths = rollout.place();
     if (!paths)

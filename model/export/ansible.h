@@ -1,7 +1,6 @@
 #pragma once
 
 #include "export/bundle.h"
-#include "pack/packsource.h"
 
 namespace das {
 
@@ -9,11 +8,14 @@ namespace das {
 /// the password of its keystore.
 Result<> checkRollout(const ClusterPlan &plan);
 
-/// Writes what Ansible needs to roll the plan out from `pack`: inventory, variables, playbooks, the
+/// Writes what Ansible needs to roll the plan out: inventory, variables, playbooks, the
 /// bundles and cluster/. Passwords are neither needed nor written: the bundles hold placeholders,
 /// which the playbook fills in on each host from the vault file. As with writeBundles(), a failure
 /// or a stop leaves nothing behind. The settings and the vault of an earlier export are kept.
-Result<WrittenExport> writeAnsible(const ClusterWork &work, const PackSource &pack,
-                                   const QString &folder, const BundleProgress &progress = {});
+Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
+                                   const BundleProgress &progress = {});
+
+/// The same without bundles and cluster/: enough for snapshot.yml.
+Result<> writePlaybooks(const ClusterWork &work, const QString &folder);
 
 } // namespace das

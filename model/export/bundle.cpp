@@ -116,6 +116,12 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
 {
     std::optional<WholePack> pack;
     if (kind == BundleKind::WholePack) {
+        for (const NodePlan &node : work.plan.nodes) {
+            if (!node.snapshot.isEmpty())
+                return fail(Text::tr("%1 is installed already; create bundles without the whole "
+                                     "product")
+                                .arg(node.id));
+        }
         const Result<WholePack> opened = openWholePack(work.source);
         if (!opened)
             return tl::unexpected(opened.error());
@@ -141,7 +147,7 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     Remaining remaining;
     const auto newTask = [&]() -> NodeTask {
         return [&, writer = std::make_shared<BundleWriter>(work, pack)](
-                   int index, const PackSource & /*pack*/, const NodeChanges &changes,
+                   int index, const NodeChanges &changes,
                    const ContinueCheck &shouldContinue) -> Result<JobEnd> {
             return writer->write(nodes[index], changes, paths->at(index), shouldContinue).map([&] {
                 return JobEnd([&remaining, changes] { remaining.add(changes); });
@@ -151,7 +157,7 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     const auto begin = [&](int index) {
         return !progress || progress(index, static_cast<int>(nodes.size()), nodes[index].id);
     };
-    const Result<> done = forEachNode(work, startsFromSource(work), newTask, begin);
+    const Result<> done = forEachNode(work, startsOfBundles(work), newTask, begin);
     isStopped = !done;
     const Result<> whole = sound.valid() ? sound.get() : Result<>();
     if (!done)

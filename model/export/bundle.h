@@ -38,6 +38,7 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     QByteArray m_hosts;
+    QByteArray m_snapshotScript;
     FreePorts m_ports;
     FileSums m_sums;
 };
@@ -64,8 +65,8 @@ struct WrittenExport {
 /// What a NODE.zip holds besides das-setup/.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };
 
-/// Writes one NODE.zip (0600) per node and cluster/ into `folder`, which is made if absent. The
-/// source, of which whole packs need the zip, has been proved to be of the product. Everything is
+/// Writes one NODE.zip (0600) per node and cluster/ into `folder`, which is made if absent. Whole
+/// packs need the zip of the source. Everything is
 /// written into a hidden folder beside its place first, so that a failure or a stop leaves nothing.
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
                                    const BundleProgress &progress = {},

@@ -120,6 +120,7 @@ NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
       m_hosts(hostsLines(plan)),
+      m_snapshotScript(snapshotScript({profile})),
       m_ports(plan, &profile)
 {
 }
@@ -129,8 +130,10 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
 {
     const EnglishTexts english;
     QList<BundleFile> files;
+    // Unzipped into the home, files without their secrets would ruin it.
+    const QString folder = changes.unchanged ? u"das-setup/files/"_s : QString();
     for (const FileChange &file : changes.files)
-        files.append({file.path, file.after, file.mode});
+        files.append({folder + file.path, file.after, file.mode});
     files += {
         {u"das-setup/README.md"_s,
          nodeReadme(m_profile, m_plan, node, changes, m_hosts, topFolder).toUtf8()},
@@ -144,10 +147,14 @@ QList<BundleFile> NodeBundles::of(const NodePlan &node, const NodeChanges &chang
     };
     if (!topFolder)
         files += {
-            {u"das-setup/apply.sh"_s, applyScript(m_profile, m_plan, node, changes, m_sums),
-             kScriptMode},
+            {folder + u"das-setup/apply.sh"_s,
+             applyScript(m_profile, m_plan, node, changes, m_sums), kScriptMode},
             {u"das-setup/rollback.sh"_s, rollbackScript(m_profile, m_plan, node), kScriptMode},
+            {u"das-setup/snapshot.sh"_s, m_snapshotScript, kScriptMode},
         };
+    if (changes.unchanged)
+        files.append(
+            {u"das-setup/apply.sh"_s, fillScript(m_profile, node, changes, m_sums), kScriptMode});
     return files;
 }
 

@@ -50,21 +50,23 @@ QString introduction(const ProductProfile &profile, const ClusterPlan &plan, con
     return text;
 }
 
-QString applySteps(const NodePlan &node)
+QString applySteps(const NodePlan &node, bool isFromSnapshot)
 {
-    const QString zip = shellQuoted(node.id + u".zip"_s);
+    const QString first =
+        isFromSnapshot
+            ? u"This bundle changes the node's own files, and keeps their other passwords. Run"_s
+            : u"Unpack the product pack into the installation folder, but do not start it. Then "
+              "run"_s;
     return u"\n## 1. Install the files\n\n"
-           "Unpack the product pack into the installation folder, but do not start it. Then run, "
-           "as the server's user:\n\n"
+           "%3, as the server's user:\n\n"
            "```sh\n"
            "bundle=$(mktemp -d)\n"
            "umask 077; unzip %1 -d \"$bundle\"\n"
            "sh \"$bundle\"/das-setup/apply.sh %2\n"
            "```\n\n"
-           "`apply.sh` keeps a backup in `das-setup-backup`. It rejects files that somebody "
-           "edited. "
-           "You can run it again at any time, also from a newer bundle.\n"_s.arg(zip,
-                                                                                 shellHome(node));
+           "`apply.sh` keeps a backup in `das-setup-backup`. If somebody edited the files, it "
+           "asks for a snapshot. You can run it again at any time, also from a newer "
+           "bundle.\n"_s.arg(shellQuoted(node.id + u".zip"_s), shellHome(node), first);
 }
 
 /// The shell lines that unpack a whole pack as the home of the node.
@@ -230,8 +232,10 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
     const bool isWholePack = topFolder.has_value();
     const QString bundle = isWholePack ? shellHome(node) : u"\"$bundle\""_s;
     return introduction(profile, plan, node, changes, isWholePack) +
-           (isWholePack ? unpackSteps(node, *topFolder) : applySteps(node)) +
-           jarHints(profile, plan) + hostsStep(hosts) + vaultStep(profile, plan, node) +
+           (isWholePack ? unpackSteps(node, *topFolder)
+                        : applySteps(node, changes.unchanged.has_value())) +
+           (changes.unchanged || !node.like.isEmpty() ? QString() : jarHints(profile, plan)) +
+           hostsStep(hosts) + vaultStep(profile, plan, node) +
            startStep(profile, plan, node, changes, bundle) + rebootStep(plan, node, bundle) +
            portsTable(profile, plan, node) + sparkLink(profile, plan, node, isWholePack) +
            undoSection(plan, node, isWholePack);

@@ -1,7 +1,9 @@
 #include "export/nodescripts.h"
 
+#include "change/peerfiles.h"
 #include "export/connections.h"
 #include "export/nodefiles.h"
+#include "home/homefiles.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/shellquote.h"
@@ -32,11 +34,12 @@ QString assignment(QLatin1StringView variable, const QString &value)
     return variable + u'=' + shellQuoted(value) + u'\n';
 }
 
-/// The head that all scripts share.
+const QString kScriptStart = u"#!/bin/sh\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
+
+/// The head that the scripts of a node share.
 QString scriptHead(const NodePlan &node)
 {
-    return u"#!/bin/sh\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s + assignment("node"_L1, node.id) +
-           assignment("plan_home"_L1, node.home);
+    return kScriptStart + assignment("node"_L1, node.id) + assignment("plan_home"_L1, node.home);
 }
 
 /// What the home holds.
@@ -86,12 +89,12 @@ QStringList membersBefore(const ClusterPlan &plan, const NodePlan &node)
 }
 
 /// The shell function that hands every file of the bundle to a command.
-QString fileTable(const NodeChanges &changes, FileSums &sums)
+QString fileTable(const QList<FileChange> &files, FileSums &sums)
 {
     QString table = u"\n# each_file COMMAND: runs COMMAND MODE SHA256-BEFORE SHA256-AFTER PATH for "
                     "each file.\n# shellcheck disable=SC2016 # a path may hold a $\n"
                     "each_file() {\n"_s;
-    for (const FileChange &file : changes.files) {
+    for (const FileChange &file : files) {
         const auto &[before, after] = sums.of(file);
         table += u"    \"$1\" %1 %2 %3 "_s.arg(file.mode, 4, 8, QChar(u'0'))
                      .arg(file.isNew ? u"-"_s : before.hex, after.hex) +
@@ -100,16 +103,66 @@ QString fileTable(const NodeChanges &changes, FileSums &sums)
     return table + u"    return 0\n}\n"_s;
 }
 
+/// What this program reads or edits in a home, as patterns of the shell.
+QStringList snapshotPaths(const ProductProfile &profile)
+{
+    QStringList paths =
+        QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
+        profile.traits.nodeIdFiles;
+    for (const QString &name : HomeFiles::names() + QStringList{u"analytics/rdbms-config.xml"_s})
+        paths.append(profile.configuration + u'/' + name);
+    for (const FileTemplate &file : profile.files)
+        paths.append(file.path);
+    return paths;
+}
+
+/// Those whose names tell something.
+QStringList listedPaths(const ProductProfile &profile)
+{
+    return {profile.driverFolder + u"/*.jar"_s, profile.bundleFolder + u"/*.jar"_s,
+            profile.configuration + u"/etc/hazelcast.xml"_s,
+            u"*/components/plugins/org.wso2.carbon.core_*"_s};
+}
+
 } // namespace
+
+QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome)
+{
+    const auto words = [&profiles](QLatin1StringView variable, const auto &pathsOf) {
+        QStringList all;
+        for (const ProductProfile &profile : profiles)
+            all.append(std::invoke(pathsOf, profile));
+        all.removeDuplicates();
+        return assignment(variable, all.join(u'\n'));
+    };
+    const QString text = kScriptStart + assignment("usual_home"_L1, usualHome) +
+                         words("configurations"_L1, &ProductProfile::configuration) +
+                         words("files"_L1, snapshotPaths) + words("listed"_L1, listedPaths) +
+                         words("folders"_L1, peerPaths) + u'\n' + resourceText(u"owner.sh"_s) +
+                         u'\n' + resourceText(u"secrets.sh"_s) + u'\n' +
+                         resourceText(u"snapshot.sh"_s);
+    return text.toUtf8();
+}
+
+QByteArray fillScript(const ProductProfile &profile, const NodePlan &node,
+                      const NodeChanges &changes, FileSums &sums)
+{
+    const QString text = scriptHead(node) + packHead(profile) +
+                         fileTable(changes.files + *changes.unchanged, sums) + u'\n' +
+                         commonText() + u'\n' + resourceText(u"secrets.sh"_s) + u'\n' +
+                         resourceText(u"fill.sh"_s);
+    return text.toUtf8();
+}
 
 QByteArray applyScript(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
                        const NodeChanges &changes, FileSums &sums)
 {
     const bool runsSpark = node.roles.testFlag(Role::Analyzer); // (facts: spark, settings)
     const QString link = runsSpark ? plan.spark.symbolicLink : QString();
-    const QString text = scriptHead(node) + packHead(profile) +
-                         assignment("symbolic_link"_L1, link) + fileTable(changes, sums) + u'\n' +
-                         commonText() + u'\n' + resourceText(u"apply.sh"_s);
+    const QString text =
+        scriptHead(node) + packHead(profile) + assignment("symbolic_link"_L1, link) +
+        assignment("from_snapshot"_L1, changes.unchanged ? u"1"_s : u"0"_s) +
+        fileTable(changes.files, sums) + u'\n' + commonText() + u'\n' + resourceText(u"apply.sh"_s);
     return text.toUtf8();
 }
 
@@ -138,9 +191,8 @@ QByteArray startScript(const ProductProfile &profile, const ClusterPlan &plan, c
 QByteArray jobScript(const ProductProfile &profile, const NodePlan &node)
 {
     const QString text = scriptHead(node) + packHead(profile) +
-                         assignment("log"_L1, logFile(profile)) + u'\n' +
-                         commonText() + u'\n' + resourceText(u"server.sh"_s) +
-                         u'\n' + resourceText(u"job.sh"_s);
+                         assignment("log"_L1, logFile(profile)) + u'\n' + commonText() + u'\n' +
+                         resourceText(u"server.sh"_s) + u'\n' + resourceText(u"job.sh"_s);
     return text.toUtf8();
 }
 
@@ -151,8 +203,8 @@ QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node, bo
         scriptHead(node) + packHead(profile) + assignment("service"_L1, serviceName(node)) +
         assignment("product"_L1, profile.title) + assignment("launcher"_L1, profile.launcher) +
         assignment("options"_L1, options.join(u' ')) +
-        assignment("spark_address"_L1, sparkAddress(profile, node)) + u'\n' +
-        commonText() + u'\n' + resourceText(u"service.sh"_s);
+        assignment("spark_address"_L1, sparkAddress(profile, node)) + u'\n' + commonText() + u'\n' +
+        resourceText(u"service.sh"_s);
     return text.toUtf8();
 }
 

@@ -13,6 +13,15 @@ namespace das {
 QByteArray applyScript(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
                        const NodeChanges &changes, FileSums &sums);
 
+/// das-setup/apply.sh of changes that start from a snapshot: fills in the node's secrets, then runs
+/// the applyScript() that lies with the files.
+QByteArray fillScript(const ProductProfile &profile, const NodePlan &node,
+                      const NodeChanges &changes, FileSums &sums);
+
+/// das-setup/snapshot.sh: prints the snapshots of servers of these products. `usualHome` is tried
+/// where none runs.
+QByteArray snapshotScript(const QList<ProductProfile> &profiles, const QString &usualHome = {});
+
 /// das-setup/rollback.sh: puts back what the newest apply.sh replaced.
 QByteArray rollbackScript(const ProductProfile &profile, const ClusterPlan &plan,
                           const NodePlan &node);

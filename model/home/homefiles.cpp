@@ -95,6 +95,11 @@ Result<HomeFiles> HomeFiles::load(const PackSource &pack, const ProductProfile &
     return files;
 }
 
+QStringList HomeFiles::names()
+{
+    return kXmlFiles + kOtherFiles + QStringList{kSparkFile, u"datasources/*-datasources.xml"_s};
+}
+
 Result<> HomeFiles::take(const PackSource &pack, const ProductProfile &profile)
 {
     const QString folder = profile.configuration + u'/';

@@ -52,6 +52,9 @@ public:
     /// would read it.
     static Result<HomeFiles> load(const PackSource &pack, const ProductProfile &profile);
 
+    /// What load() reads, as patterns of the shell.
+    static QStringList names();
+
     /// The value at a path of elements, perhaps with an attribute, or of a key of properties.
     HomeValue value(const QString &file, const QString &at) const;
     /// A line of the properties in which the blank behind this key was forgotten.

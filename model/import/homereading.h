@@ -17,6 +17,8 @@ namespace das {
 /// What is kept of a home when its files are closed again.
 struct HomeReading {
     QString home;
+    QString snapshot; ///< the file that it was read from, if any
+    QString host;     ///< as that says
     QString id;
     HomeValues values;
     HomeNames names; ///< but for the members
@@ -24,7 +26,7 @@ struct HomeReading {
     QList<Member> members;
     HomeValue mode;                     ///< of the event processor
     bool isHaWorker = false;            ///< that mode is HA
-    std::optional<Roles> launcherRoles; ///< what the launcher's flags tell
+    std::optional<Roles> launcherRoles; ///< what the flags of the launcher or of the server tell
     QList<HomeValue> glued;             ///< lines of Spark's settings without a blank
     Roles roles;
     bool rolesAreKnown = true; ///< else `roles` is what nothing speaks against
@@ -100,8 +102,8 @@ std::span<const NodeRow> nodeRows();
 // The steps of the import, in their order. The first ones read one home after the other, while its
 // files are open.
 
-/// Gives each home the id of its node: the nearest folder name that tells the homes apart, else
-/// "node1" and so on. Ids are unique, and the same for the same folders.
+/// Gives each home the id of its node: the nearest folder name, or that of its host, that tells the
+/// homes apart, else "node1" and so on. Ids are unique, and the same for the same folders.
 void nameNodes(QList<HomeReading> &homes);
 /// Gives each home its roles, and the pattern they make. What a node does stands in its start line,
 /// which no home holds; the launcher's own flags, the names of the folders and what only some
@@ -109,6 +111,8 @@ void nameNodes(QList<HomeReading> &homes);
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
 /// What the flags of the launcher's java command tell (facts: launcher, flags).
 std::optional<Roles> rolesByLauncher(const HomeFiles &files);
+/// What these options of a server that runs tell.
+Roles rolesByOptions(const QStringList &options);
 /// Adds the node of a home to the plan, its roles apart.
 void readNode(const HomeReading &home, ClusterPlan &plan, ImportNotes &notes);
 /// Notes the databases and stores that the home uses, and fills in the node's own. A datasource

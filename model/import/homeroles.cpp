@@ -83,34 +83,56 @@ void guessRoles(QList<HomeReading> &homes)
 bool isPair(const QList<HomeReading> &homes)
 {
     const auto isOpen = [](const HomeReading &home) {
-        return !home.launcherRoles && !rolesByName(home.id);
+        return home.launcherRoles ? home.launcherRoles == kAllRoles : !rolesByName(home.id);
     };
     return homes.size() == 2 && std::ranges::all_of(homes, isOpen) &&
            (std::ranges::all_of(homes, &HomeReading::isHaWorker) ||
             std::ranges::all_of(homes, hasSparkSettings));
 }
 
-} // namespace
+const QStringList kRoleFlags{u"disableEventSink"_s, u"disableIndexing"_s,
+                             u"disableAnalyticsEngine"_s};
 
 /// A dashboard is not among what they turn off.
+Roles rolesByFlags(const QStringList &flags)
+{
+    if (flags.isEmpty())
+        return kAllRoles;
+    Roles roles;
+    roles.setFlag(Role::Receiver, !flags.contains(kRoleFlags[0]));
+    roles.setFlag(Role::Indexer, !flags.contains(kRoleFlags[1]));
+    roles.setFlag(Role::Analyzer, !flags.contains(kRoleFlags[2]));
+    return roles == Roles() ? Roles(Role::Dashboard) : roles;
+}
+
+} // namespace
+
 std::optional<Roles> rolesByLauncher(const HomeFiles &files)
 {
-    const QStringList flags = files.launcherFlags(
-        {u"disableEventSink"_s, u"disableIndexing"_s, u"disableAnalyticsEngine"_s});
-    if (flags.isEmpty())
-        return std::nullopt;
-    Roles roles;
-    roles.setFlag(Role::Receiver, !flags.contains(u"disableEventSink"_s));
-    roles.setFlag(Role::Indexer, !flags.contains(u"disableIndexing"_s));
-    roles.setFlag(Role::Analyzer, !flags.contains(u"disableAnalyticsEngine"_s));
-    return roles == Roles() ? Roles(Role::Dashboard) : roles;
+    const QStringList flags = files.launcherFlags(kRoleFlags);
+    return flags.isEmpty() ? std::nullopt : std::optional(rolesByFlags(flags));
+}
+
+/// Of two with one name the last counts (facts: launcher, role options).
+Roles rolesByOptions(const QStringList &options)
+{
+    QStringList flags = kRoleFlags;
+    flags.removeIf([&options](const QString &flag) {
+        return options.lastIndexOf(u"-D%1=true"_s.arg(flag)) <=
+               options.lastIndexOf(u"-D%1=false"_s.arg(flag));
+    });
+    return rolesByFlags(flags);
 }
 
 void nameNodes(QList<HomeReading> &homes)
 {
     constexpr qsizetype kFolders = 4;
-    for (qsizetype above = 0; above < kFolders; ++above) {
-        const QStringList names = folderNames(homes, above);
+    QList<QStringList> choices{folderNames(homes, 0), {}};
+    for (const HomeReading &home : homes)
+        choices.last().append(asId(home.host.section(u'.', 0, 0)));
+    for (qsizetype above = 1; above < kFolders; ++above)
+        choices.append(folderNames(homes, above));
+    for (const QStringList &names : std::as_const(choices)) {
         if (!tellApart(names))
             continue;
         for (qsizetype i = 0; i < homes.size(); ++i)
@@ -135,6 +157,12 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
         home.roles = known.value_or(Roles());
     }
     guessRoles(homes);
+    // No flag turns dashboards off: where no node is only for them, any serves.
+    const auto hasDashboard = [](const HomeReading &home) {
+        return home.roles.testFlag(Role::Dashboard);
+    };
+    if (std::ranges::none_of(homes, hasDashboard) && !homes.isEmpty() && homes.last().launcherRoles)
+        homes.last().roles |= Role::Dashboard;
     const bool isOneEach = std::ranges::all_of(homes, [](const HomeReading &home) {
         return std::ranges::count_if(allRoles(),
                                      [&home](Role role) { return home.roles.testFlag(role); }) == 1;

@@ -4,6 +4,7 @@
 #include "import/planneddatabases.h"
 #include "pack/packproduct.h"
 #include "pack/packsurvey.h"
+#include "pack/snapshot.h"
 #include "support/text.h"
 #include "validate/validate.h"
 
@@ -28,7 +29,8 @@ struct RecognisedHome {
 
 tl::expected<RecognisedHome, UnsupportedHome> openHome(const QString &path, const QString &product)
 {
-    if (!QFileInfo(path).isDir())
+    const bool isSnapshot = isSnapshotFile(path);
+    if (!QFileInfo(path).isDir() && !isSnapshot)
         return refuse(Text::tr("is not a folder; choose the installation folder of a node"), path);
     Result<std::unique_ptr<PackSource>> pack = openPack(QDir(path).absolutePath());
     if (!pack)
@@ -41,8 +43,20 @@ tl::expected<RecognisedHome, UnsupportedHome> openHome(const QString &path, cons
             UnsupportedHome{{recognised->reason, path}, true, recognised->candidates});
     if (!product.isEmpty() && recognised->profile->id != product)
         return refuse(Text::tr("is %1, not %2").arg(recognised->profile->id, product), path);
-    const QString root = QFileInfo((*pack)->describe(u"bin"_s)).path();
+    const QString root = isSnapshot ? QFileInfo(path).absoluteFilePath()
+                                    : QFileInfo((*pack)->describe(u"bin"_s)).path();
     return RecognisedHome{{QDir::cleanPath(root), *std::move(pack)}, recognised->profile};
+}
+
+HomeReading placeOfHome(const OpenedHome &opened)
+{
+    HomeReading home;
+    home.home = opened.path;
+    if (const auto *snapshot = dynamic_cast<const Snapshot *>(opened.pack.get())) {
+        home.snapshot = std::exchange(home.home, snapshot->home);
+        home.host = snapshot->host;
+    }
+    return home;
 }
 
 /// Fills in what is kept of a home.
@@ -69,6 +83,9 @@ Result<> readHome(const PackSource &pack, HomeReading &home, ClusterPlan &plan, 
     if (!files)
         return tl::unexpected(files.error());
     keepValues(*files, notes.profile, home);
+    if (const auto *snapshot = dynamic_cast<const Snapshot *>(&pack);
+        snapshot != nullptr && snapshot->isRunning)
+        home.launcherRoles = rolesByOptions(snapshot->options);
     for (Member &member : home.members)
         member.endpoint = *notes.endpoints.insert(member.endpoint);
     home.survey = surveyPack(pack, notes.profile);
@@ -113,13 +130,13 @@ void addRules(const ClusterPlan &plan, ImportNotes &notes)
 {
     PackSurveys surveys;
     for (const HomeReading &home : notes.homes)
-        surveys.homes.insert(home.home, home.survey);
+        surveys.homes.insert(home.snapshot.isEmpty() ? home.home : home.snapshot, home.survey);
     QList<Issue> found;
     for (Issue &issue : validate(plan, &notes.profile, surveys)) {
         const Place home = notes.places.value(issue.where.section(u'/', 0, 1) + u"/home"_s);
         issue.place = notes.places.value(issue.where, home);
         if (!isKnown(issue, notes))
-            found.append(asOfCopies(issue));
+            found.append(needsPack(plan) ? asOfCopies(issue) : issue);
     }
     notes.issues.append(found);
 }
@@ -138,6 +155,20 @@ void keepIssuesOfOneServer(ImportNotes &notes)
                     {},
                     Text::tr("To create a cluster, add a second node"),
                     Severity::Hint});
+}
+
+void findStopped(const QList<const OpenedHome *> &opened, ImportNotes &notes)
+{
+    for (qsizetype i = 0; i < opened.size(); ++i) {
+        const auto *snapshot = dynamic_cast<const Snapshot *>(opened[i]->pack.get());
+        if (snapshot != nullptr && !snapshot->isRunning && !notes.homes[i].isStock)
+            notes.addIssue(i, {snapshot->host + u':' + snapshot->home, 0},
+                           {"import.node.stopped",
+                            Text::tr("%1 is not running").arg(notes.homes[i].id),
+                            {},
+                            Text::tr("Deploy the plan to start it"),
+                            Severity::Warning});
+    }
 }
 
 /// At most one of the first two nodes is without it (facts: clustering, split brain).
@@ -228,7 +259,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     ImportNotes notes{*opened.profile, homes, {}, {}, {}, {}, {}};
     const QList<const OpenedHome *> ofNodes = homesOfNodes(opened, notes);
     for (const OpenedHome *home : ofNodes)
-        homes.emplaceBack().home = home->path;
+        homes.append(placeOfHome(*home));
     nameNodes(homes);
     ClusterPlan plan;
     plan.product = opened.profile->id;
@@ -252,6 +283,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     if (homes.size() == 1 && !homes.first().isStock && !homes.first().isHaWorker &&
         !isClustered(homes.first().values))
         keepIssuesOfOneServer(notes);
+    findStopped(ofNodes, notes);
     findSettings(notes);
     std::ranges::stable_sort(notes.issues, std::ranges::greater{}, &Issue::severity);
     return ImportedCluster{std::move(plan), std::move(notes.issues), std::move(notes.settings)};

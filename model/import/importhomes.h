@@ -12,7 +12,7 @@ namespace das {
 
 /// A home that can be imported.
 struct OpenedHome {
-    QString path; ///< of the home itself, absolute
+    QString path; ///< of the home itself or of its snapshot, absolute
     std::unique_ptr<PackSource> pack;
 };
 
@@ -29,8 +29,8 @@ struct UnsupportedHome {
     QStringList candidates;     ///< ids of the products that it may be, where it does not tell
 };
 
-/// Opens the homes and recognises their product, which must be one and the same. `product`: the id
-/// of that product, for homes that do not tell; may be empty.
+/// Opens the homes, or snapshots of them, and recognises their product, which must be one and the
+/// same. `product`: the id of that product, for homes that do not tell; may be empty.
 tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
                                                      const QString &product = {});
 

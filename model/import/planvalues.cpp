@@ -30,6 +30,7 @@ void readNode(const HomeReading &home, ClusterPlan &plan, ImportNotes &notes)
     NodePlan node;
     node.id = home.id;
     node.home = home.home;
+    node.snapshot = home.snapshot;
     node.portOffset = notes.profile.traits.portOffset;
     for (const NodeRow &row : home.isStock ? std::span<const NodeRow>() : nodeRows()) {
         const HomeValue value = home.at(row.edit);

@@ -59,7 +59,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
     QList<PackSurvey> surveys = packs.homes.values();
     const auto hasHomeHere = [&packs](const NodePlan &node) {
-        return packs.homes.contains(node.home);
+        return packs.homes.contains(node.files()) || !node.like.isEmpty();
     };
     if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, hasHomeHere)))
         surveys.append(*packs.source);

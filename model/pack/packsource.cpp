@@ -2,6 +2,7 @@
 
 #include "pack/archives.h"
 #include "pack/packpath.h"
+#include "pack/snapshot.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -134,6 +135,10 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
     const QString absolute = QDir::cleanPath(info.absoluteFilePath());
     if (info.isDir())
         return openFolderPack(absolute);
+    if (isSnapshotFile(absolute))
+        return openSnapshot(absolute).map([](Snapshot &&snapshot) -> std::unique_ptr<PackSource> {
+            return std::make_unique<Snapshot>(std::move(snapshot));
+        });
     return archives().and_then([&](const Archives *all) { return all->openPack(absolute); });
 }
 

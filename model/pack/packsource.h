@@ -29,9 +29,9 @@ public:
     virtual QString describe(const QString &path) const = 0;
 };
 
-/// Opens a folder or a zip. In a zip with one top folder (as the packs have) that folder is the
-/// root; the same for a folder that holds just the unpacked one. Refuses entries that leave the
-/// pack.
+/// Opens a folder, a zip or a snapshot. In a zip with one top folder (as the packs have) that
+/// folder is the root; the same for a folder that holds just the unpacked one. Refuses entries that
+/// leave the pack.
 Result<std::unique_ptr<PackSource>> openPack(const QString &path);
 
 /// The product of the sample pack.

@@ -4,6 +4,7 @@
 #include "document/xmlindex.h"
 #include "document/xmlpath.h"
 #include "pack/packproduct.h"
+#include "pack/snapshot.h"
 #include "pack/stockvalues.h"
 #include "profile/profilecatalog.h"
 #include "support/process.h"
@@ -249,7 +250,8 @@ QHash<QString, PackSurvey> surveyHomes(const QStringList &homes, const QString &
 {
     QHash<QString, PackSurvey> surveys;
     for (const QString &home : homes) {
-        if (home.isEmpty() || surveys.contains(home) || !QFileInfo(home).isDir())
+        if (home.isEmpty() || surveys.contains(home) ||
+            !(QFileInfo(home).isDir() || isSnapshotFile(home)))
             continue;
         if (const std::optional<PackSurvey> survey = surveyPackAt(home, product))
             surveys.insert(home, *survey);

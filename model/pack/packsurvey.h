@@ -64,7 +64,7 @@ struct PackSurvey {
 /// The packs of a plan that are within reach. What is not here was not looked at.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    QHash<QString, PackSurvey> homes; ///< by NodePlan::home
+    QHash<QString, PackSurvey> homes; ///< by NodePlan::files()
     JarSurveys jars{};                ///< on this machine
 
     bool operator==(const PackSurveys &) const = default;
@@ -80,7 +80,7 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
 /// and looks through it. std::nullopt where there is nothing at that path.
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product);
 
-/// Looks through those of the homes that are folders of this machine.
+/// Looks through those of the homes that are folders or snapshots on this computer.
 QHash<QString, PackSurvey> surveyHomes(const QStringList &homes, const QString &product);
 
 } // namespace das

@@ -73,4 +73,11 @@ const NodePlan *ClusterPlan::node(QStringView id) const
     return found == nodes.end() ? nullptr : &*found;
 }
 
+bool needsPack(const ClusterPlan &plan)
+{
+    return plan.nodes.isEmpty() || std::ranges::any_of(plan.nodes, [](const NodePlan &node) {
+               return node.snapshot.isEmpty();
+           });
+}
+
 } // namespace das

@@ -202,9 +202,13 @@ struct NodePlan {
     QString databaseUser;
     QString databaseSchema;
     QString databaseUrl;
-    QString home; ///< the unpacked pack; for EI the pack's root
+    QString home;     ///< the unpacked pack; for EI the pack's root
+    QString snapshot; ///< file with what the node has (pack/snapshot.h), from which it then starts
+    QString like;     ///< id of the node whose files it starts from while its own are stock
     QJsonObject unknown;
 
+    /// Where this computer would read its files.
+    const QString &files() const { return snapshot.isEmpty() ? home : snapshot; }
     bool operator==(const NodePlan &) const = default;
 };
 
@@ -238,5 +242,8 @@ struct ClusterPlan {
     /// nullptr if no node has that id.
     const NodePlan *node(QStringView id) const;
 };
+
+/// False where every node starts from its snapshot.
+bool needsPack(const ClusterPlan &plan);
 
 } // namespace das

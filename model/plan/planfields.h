@@ -111,6 +111,8 @@ void visitFields(auto &at, PartOf<NodePlan> auto &node)
     at.value("databaseSchema"_L1, node.databaseSchema, Presence::IfSet);
     at.value("databaseUrl"_L1, node.databaseUrl, Presence::IfSet);
     at.value("home"_L1, node.home);
+    at.value("snapshot"_L1, node.snapshot, Presence::IfSet);
+    at.value("like"_L1, node.like, Presence::IfSet);
 }
 
 void visitFields(auto &at, PartOf<Databases> auto &databases)

@@ -12,6 +12,8 @@ namespace {
 /// Those of the pack that the servers of the plan may want, whatever their versions.
 Result<TableScripts> readTableScripts(const ClusterWork &work)
 {
+    if (work.source.isEmpty()) // nodes that run have their tables
+        return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOf(*work.profile, work.source);
     if (!pack)
         return tl::unexpected(pack.error());

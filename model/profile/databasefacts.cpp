@@ -60,8 +60,8 @@ QString urlFor(const Opened &opened, const SourceName &source)
     return isSame ? source.url : opened.url;
 }
 
-/// Nothing where the pack signs in with it already, and where nobody gave that of an account beside
-/// the first connection's.
+/// Nothing where the pack signs in with it already, and where nobody gave it; but a new account of
+/// the first connection needs one.
 std::optional<QString> passwordFor(const Opened &opened, const ClusterPlan &plan,
                                    const Secrets &secrets, const SourceName &source)
 {
@@ -76,7 +76,7 @@ std::optional<QString> passwordFor(const Opened &opened, const ClusterPlan &plan
     if (!isNewAccount && (isSettled || opened.user != connection.user))
         return std::nullopt;
     const std::optional<QString> password = passwordOf(plan, secrets, connection);
-    return password || &connection != &plan.connection() ? password : QString();
+    return password || !isNewAccount || &connection != &plan.connection() ? password : QString();
 }
 
 } // namespace

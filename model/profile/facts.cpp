@@ -199,6 +199,8 @@ const FlagFact kFlags[] = {
      [](const Source &from) { return from.plan.pattern == Pattern::MinimumHa; }},
     {"sync.isSvn"_L1,
      [](const Source &from) { return from.plan.deploymentSync.kind == SyncKind::Svn; }},
+    {"svn.hasPassword"_L1,
+     [](const Source &from) { return from.secrets.contains(kSvnPasswordName); }},
     {"vault.isOn"_L1, [](const Source &from) { return from.plan.cluster.secureVault; }},
     {"vault.coversStores"_L1, vaultCoversStores},
     {"vault.coversStatistics"_L1, vaultCoversStatistics},

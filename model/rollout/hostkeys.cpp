@@ -1,5 +1,7 @@
 #include "rollout/hostkeys.h"
 
+#include "support/process.h"
+
 #include <yaml-cpp/yaml.h>
 
 #include <QCryptographicHash>
@@ -15,7 +17,6 @@ namespace das {
 
 namespace {
 
-constexpr int kAskAfter = 250; // ms
 /// In the order in which SSH prefers them.
 const QStringList kKeyKinds{u"ssh-ed25519"_s, u"ecdsa-sha2-nistp256"_s, u"ssh-rsa"_s};
 
@@ -34,35 +35,9 @@ QByteArray outputOf(const QString &program, const QStringList &arguments,
 {
     QProcess process;
     process.start(program, arguments, QIODevice::ReadOnly);
-    while (!process.waitForFinished(kAskAfter) && process.state() != QProcess::NotRunning) {
-        if (!shouldContinue())
-            process.kill();
-    }
+    waitForEnd(process, shouldContinue);
     return process.exitStatus() == QProcess::NormalExit ? process.readAllStandardOutput()
                                                         : QByteArray();
-}
-
-/// What the settings of the playbooks give SSH besides; std::nullopt where only Ansible can tell.
-std::optional<QStringList> argumentsFrom(const QString &settings)
-{
-    QStringList arguments;
-    if (settings.isEmpty())
-        return arguments;
-    try {
-        const YAML::Node values = YAML::LoadFile(QFile::encodeName(settings).toStdString());
-        const auto textOf = [&values](const char *name) {
-            return values[name] ? QString::fromStdString(values[name].as<std::string>())
-                                : QString();
-        };
-        if (const QString port = textOf("ansible_port"); !port.isEmpty())
-            arguments += {u"-p"_s, port};
-        for (const char *name : {"ansible_ssh_common_args", "ansible_ssh_extra_args"})
-            arguments += QProcess::splitCommand(textOf(name));
-    } catch (const YAML::Exception &) {
-        return std::nullopt; // Ansible will complain of it
-    }
-    const bool isTemplate = arguments.join(u' ').contains("{{"_L1);
-    return isTemplate ? std::nullopt : std::optional(arguments);
 }
 
 /// std::nullopt where SSH asks nobody about keys, or reaches the host on a way that only it knows.
@@ -139,11 +114,35 @@ void writeDown(const SshHost &host, const QString &key)
 
 } // namespace
 
+std::optional<QStringList> sshArguments(const QString &settings)
+{
+    QStringList arguments;
+    if (settings.isEmpty())
+        return arguments;
+    try {
+        const YAML::Node values = YAML::LoadFile(QFile::encodeName(settings).toStdString());
+        const auto textOf = [&values](const char *name) {
+            return values[name] ? QString::fromStdString(values[name].as<std::string>())
+                                : QString();
+        };
+        if (const QString port = textOf("ansible_port"); !port.isEmpty())
+            arguments += {u"-p"_s, port};
+        if (const QString key = textOf("ansible_ssh_private_key_file"); !key.isEmpty())
+            arguments += {u"-i"_s, key};
+        for (const char *name : {"ansible_ssh_common_args", "ansible_ssh_extra_args"})
+            arguments += QProcess::splitCommand(textOf(name));
+    } catch (const YAML::Exception &) {
+        return std::nullopt; // Ansible will complain of it
+    }
+    const bool isTemplate = arguments.join(u' ').contains("{{"_L1);
+    return isTemplate ? std::nullopt : std::optional(arguments);
+}
+
 QHash<QString, QString> newHostKeys(const QList<NodePlan> &nodes, const RolloutAccess &access,
                                     const std::function<bool()> &shouldContinue)
 {
     QHash<QString, QString> keys;
-    const std::optional<QStringList> arguments = argumentsFrom(access.settings);
+    const std::optional<QStringList> arguments = sshArguments(access.settings);
     if (!arguments)
         return keys;
     QMap<QString, QList<SshHost>> strangers; // by port, since each scan has one

@@ -52,6 +52,7 @@ NodeSurvey nodeSurvey(const QString &id, const QJsonObject &found)
                     .isRunning = found[u"runs"_s].toBool(),
                     .isReady = found[u"ready"_s].toBool(),
                     .objection = found[u"objection"_s].toString(),
+                    .isEdited = found[u"edited"_s].toBool(),
                     .isPrepared = found[u"prepared"_s].toBool(true),
                     .known = knownNodes(memory[u"nodes"_s].toArray(), domain),
                     .left = knownNodes(memory[u"left"_s].toArray(), domain),

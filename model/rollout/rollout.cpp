@@ -5,6 +5,7 @@
 #include "export/ansiblevars.h"
 #include "export/nodefiles.h"
 #include "rollout/hostkeys.h"
+#include "rollout/nodesnapshots.h"
 #include "rollout/rolloutrecords.h"
 #include "rollout/rolloutschedule.h"
 #include "rollout/runfolder.h"
@@ -12,6 +13,7 @@
 #include "support/text.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -73,16 +75,17 @@ public:
     {
     }
 
-    Result<> write()
+    /// Without `work`, only what snapshot.yml and logs.yml need; else with its bundles.
+    Result<> write(const ClusterWork *work)
     {
         if (!m_folder.isValid())
             return fail(m_folder.errorString(), m_folder.path());
-        const Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, m_work.source);
-        if (!pack)
-            return tl::unexpected(pack.error());
-        const Result<WrittenExport> written = writeAnsible(m_work, **pack, m_folder.path());
+        const Result<> written =
+            work == nullptr
+                ? writePlaybooks(m_work, m_folder.path())
+                : writeAnsible(*work, m_folder.path()).map([](const WrittenExport &) {});
         if (!written)
-            return tl::unexpected(written.error());
+            return written;
         // The others know them as members all the same.
         if (const Result<> listed = writeFile(m_folder.filePath(u"inventory.yml"_s),
                                               ansibleInventory(reached()), kPublicFile);
@@ -125,6 +128,49 @@ public:
             }
         }
         return isFree;
+    }
+
+    /// The folder with snapshots of these nodes; empty where one failed, or the user stopped.
+    Result<QString> takeSnapshots(const QStringList &nodes, bool withSecrets = false)
+    {
+        const QString folder = m_folder.filePath(u"snapshots-%1"_s.arg(++m_snapshotRuns));
+        QDir().mkdir(folder);
+        RolloutStage stage{
+            .playbook = u"snapshot.yml"_s,
+            .variables = {{u"das_snapshots"_s, folder}, {u"das_with_secrets"_s, withSecrets}}};
+        const QStringList hosts = ansibleHosts(m_work.plan);
+        for (qsizetype i = 0; i < hosts.size(); ++i) {
+            if (nodes.contains(m_work.plan.nodes[i].id))
+                stage.hosts.append(hosts[i]);
+        }
+        return run(stage, false).map([&folder](const RolloutEnd &end) {
+            return end.isDone ? folder : QString();
+        });
+    }
+
+    /// Makes the bundles of these nodes from what they have now. False where one cannot tell.
+    Result<bool> writeFromSnapshots(ClusterWork work, QStringList nodes)
+    {
+        for (const bool withSecrets : {false, true}) {
+            const Result<QString> folder = takeSnapshots(nodes, withSecrets);
+            if (!folder || folder->isEmpty())
+                return folder.map([](const QString & /*none*/) { return false; });
+            if (const Result<> started = startFromSnapshots(work, nodes, *folder); !started)
+                return tl::unexpected(started.error());
+            nodes = peersOfNewNodes(work.plan);
+            if (nodes.isEmpty() || work.isPreview)
+                break;
+        }
+        return write(&work).map([] { return true; });
+    }
+
+    /// The ids of the nodes that do not wait for another time.
+    QStringList reachedNodes() const
+    {
+        QStringList ids;
+        for (const NodePlan &node : reached().nodes)
+            ids.append(node.id);
+        return ids;
     }
 
     RolloutProgress &progress() { return m_progress; }
@@ -277,6 +323,7 @@ private:
     RunFolder m_folder;
     QProcess m_process;
     bool m_isAskedToStop = false;
+    int m_snapshotRuns = 0;
     QStringList m_replaced; ///< folders of runs
     const QString m_since = QDateTime::currentDateTimeUtc().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);
 };
@@ -333,13 +380,30 @@ std::optional<RolloutEnd> endBefore(Playbooks &playbooks, const RolloutSchedule 
     return std::nullopt;
 }
 
+/// Nodes whose files somebody edited get bundles that keep these edits, and are asked again.
+Result<RolloutEnd> survey(Playbooks &playbooks, const ClusterWork &work, bool isBack)
+{
+    const RolloutStage stage{.playbook = u"survey.yml"_s,
+                             .variables = {{u"das_goes_back"_s, isBack}}};
+    Result<RolloutEnd> end = playbooks.run(stage, false);
+    QStringList edited;
+    for (const NodeSurvey &node : playbooks.progress().found()) {
+        if (node.isEdited)
+            edited.append(node.id);
+    }
+    if (!end || !end->isDone || edited.isEmpty() || needsSnapshots(work))
+        return end;
+    return playbooks.writeFromSnapshots(work, edited).and_then([&](bool isWritten) {
+        return isWritten ? playbooks.run(stage, false) : playbooks.end(false);
+    });
+}
+
 /// Looks what there is, then does what is left to do.
 Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, RolloutKind kind,
                           const RolloutAccess &access, const RolloutPreparation &prepare)
 {
     const bool isBack = kind == RolloutKind::PutBack;
-    Result<RolloutEnd> end = playbooks.run(
-        {.playbook = u"survey.yml"_s, .variables = {{u"das_goes_back"_s, isBack}}}, false);
+    Result<RolloutEnd> end = survey(playbooks, work, isBack);
     if (!end || !end->isDone)
         return end;
     // One that cannot be reached is no failure to Ansible where something is to follow always.
@@ -366,7 +430,14 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
         if (!end || !end->isDone)
             return end;
     }
-    return playbooks.end(true);
+    const RolloutEnd done = playbooks.end(true);
+    // What is deployed is deployed, also where the plan keeps its older snapshots.
+    if (!schedule->stages.isEmpty() &&
+        !std::ranges::all_of(work.plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
+        playbooks.takeSnapshots(playbooks.reachedNodes()).and_then([&work](const QString &folder) {
+            return folder.isEmpty() ? Result<>() : renewSnapshots(work.plan, folder);
+        });
+    return done;
 }
 
 } // namespace
@@ -380,22 +451,28 @@ Result<QString> findAnsible()
     return program;
 }
 
-Result<RolloutEnd> rollout(const ClusterWork &work, RolloutKind kind, const RolloutAccess &access,
+Result<RolloutEnd> rollout(ClusterWork work, RolloutKind kind, const RolloutAccess &access,
                            const ProgressCallback &tell, const RolloutPreparation &prepare)
 {
     const Result<QString> program = findAnsible();
     if (!program)
         return tl::unexpected(program.error());
+    work.isPreview = kind != RolloutKind::Rollout;
     Playbooks playbooks(work, access, *program, tell);
-    if (const Result<> written = playbooks.write(); !written)
+    const bool hasBundles = kind != RolloutKind::FetchLogs && !needsSnapshots(work);
+    if (const Result<> written = playbooks.write(hasBundles ? &work : nullptr); !written)
         return tl::unexpected(written.error());
     if (!playbooks.knowsHosts())
         return playbooks.end(false);
-    if (kind == RolloutKind::Look)
-        return playbooks.run({.playbook = u"check.yml"_s}, false);
     if (kind == RolloutKind::FetchLogs)
         return playbooks.run(
             {.playbook = u"logs.yml"_s, .variables = {{u"das_logs"_s, access.logFolder}}}, false);
+    const Result<bool> isWritten =
+        hasBundles ? true : playbooks.writeFromSnapshots(work, playbooks.reachedNodes());
+    if (!isWritten || !*isWritten)
+        return isWritten.map([&playbooks](bool) { return playbooks.end(false); });
+    if (kind == RolloutKind::Look)
+        return playbooks.run({.playbook = u"check.yml"_s}, false);
     Result<RolloutEnd> end = follow(playbooks, work, kind, access, prepare);
     if (end)
         recordRollout(work.plan, kind, end->nodes);

@@ -63,9 +63,10 @@ Result<QString> findAnsible();
 /// Runs the playbooks of writeAnsible() by Ansible, which has to be there. They and the passwords
 /// lie in a folder that only the user may enter, and only as long as it takes. Running it again
 /// goes on where an earlier run ended.
-/// Where a home is missing, the zip of the pack is unpacked there. If SSH of this computer does not
+/// Where a home is missing, the zip of the pack is unpacked there; where it was edited, it is
+/// changed from a snapshot, and those of the plan are renewed. If SSH of this computer does not
 /// know some of the hosts yet, nothing is begun, and these nodes have a newKey.
-Result<RolloutEnd> rollout(const ClusterWork &work, RolloutKind kind, const RolloutAccess &access,
+Result<RolloutEnd> rollout(ClusterWork work, RolloutKind kind, const RolloutAccess &access,
                            const ProgressCallback &tell, const RolloutPreparation &prepare = {});
 
 } // namespace das

@@ -60,6 +60,7 @@ struct StepText {
 };
 constexpr std::array kStepTexts{
     StepText{"survey"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
+    StepText{"snapshot"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
     StepText{"look"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
     StepText{"place"_L1, QT_TRANSLATE_NOOP("das", "its files change")},
     StepText{"start"_L1, QT_TRANSLATE_NOOP("das", "starts")},
@@ -144,6 +145,7 @@ void RolloutProgress::read(const QByteArray &line)
         return;
     }
     if (kind == "found"_L1) {
+        m_found.removeIf([&node](const NodeSurvey &earlier) { return earlier.id == node.node; });
         m_found.append(nodeSurvey(node.node, event[u"found"_s].toObject()));
         node.step = qMax(node.step, RolloutStep::Reached);
         return;

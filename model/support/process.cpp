@@ -2,6 +2,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QProcess>
 
 #include <algorithm>
 
@@ -28,6 +29,15 @@ qint64 serverOf(const QString &pidFile)
                    home;
     });
     return isServer ? process : 0;
+}
+
+void waitForEnd(QProcess &process, const std::function<bool()> &shouldContinue)
+{
+    constexpr int kAskAfter = 250; // ms
+    while (!process.waitForFinished(kAskAfter) && process.state() != QProcess::NotRunning) {
+        if (!shouldContinue())
+            process.kill();
+    }
 }
 
 } // namespace das

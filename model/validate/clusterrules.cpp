@@ -44,7 +44,7 @@ void patternUnsupported(const RuleInput &input, Issues &issues)
 
 void sourceMissing(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.source.isEmpty())
+    if (input.plan.source.isEmpty() && needsPack(input.plan))
         issues.add(u"source"_s, Text::tr("The product pack is missing"),
                    Text::tr("Bundles are created from it."),
                    byHand(Text::tr("Choose the zip or folder of the product pack")));

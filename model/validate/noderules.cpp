@@ -337,6 +337,36 @@ void databaseUrlSecret(const ClusterPlan &plan, qsizetype index, Issues &issues)
                            [plain](NodePlan &node) { node.databaseUrl = plain; }));
 }
 
+void likeUnknown(const ClusterPlan &plan, qsizetype index, Issues &issues)
+{
+    const NodePlan &node = plan.nodes[index];
+    if (!node.like.isEmpty() && (node.like == node.id || plan.node(node.like) == nullptr))
+        issues.add(nodeKey(index, "like"_L1),
+                   Text::tr("%1 takes the settings of %2, which is not another node")
+                       .arg(nodeLabel(plan, index), node.like),
+                   {},
+                   nodeFix(Text::tr("Remove it"), index, [](NodePlan &of) { of.like.clear(); }));
+}
+
+/// Those with snapshots were set up by others, with more than the plan says.
+void likeMissing(const RuleInput &input, Issues &issues)
+{
+    QList<NodePlan> peers = input.plan.nodes;
+    peers.removeIf([](const NodePlan &node) { return node.snapshot.isEmpty(); });
+    for (qsizetype i = 0; i < input.plan.nodes.size() && !peers.isEmpty(); ++i) {
+        const NodePlan &node = input.plan.nodes[i];
+        if (!node.snapshot.isEmpty() || !node.like.isEmpty())
+            continue;
+        const auto akin = std::ranges::find(peers, node.roles, &NodePlan::roles);
+        const QString peer = akin == peers.end() ? peers.first().id : akin->id;
+        issues.add(nodeKey(i, "like"_L1),
+                   Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
+                   Text::tr("It would lack the keystores, user stores and jars of the others."),
+                   nodeFix(Text::tr("Take the settings of %1").arg(peer), i,
+                           [peer](NodePlan &of) { of.like = peer; }));
+    }
+}
+
 constexpr std::array kNodeRules{
     Rule{"node.id.invalid", Severity::Error, eachNode<idInvalid>, "clustering, node names"},
     Rule{"node.id.duplicate", Severity::Error, idDuplicate, "clustering, node names"},
@@ -356,6 +386,8 @@ constexpr std::array kNodeRules{
     Rule{"node.home.blank", Severity::Error, eachNode<homeWithBlank>,
          "launcher, installation folder"},
     Rule{"node.home.shared", Severity::Error, eachNode<homeShared>, "launcher, process id"},
+    Rule{"node.like.unknown", Severity::Error, eachNode<likeUnknown>, "files, own files of a node"},
+    Rule{"node.like.missing", Severity::Warning, likeMissing, "files, own files of a node"},
     Rule{"node.database.missing", Severity::Error, eachNode<databaseMissing>,
          "registry, local registry"},
     Rule{"node.database.invalid", Severity::Error, eachNode<databaseInvalid>,

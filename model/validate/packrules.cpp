@@ -37,7 +37,7 @@ std::vector<SurveyedPack> packsOf(const RuleInput &input)
     if (input.packs.source)
         add(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].home);
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].files());
         if (home != input.packs.homes.constEnd())
             add(*home, nodeKey(i, "home"_L1),
                 Text::tr("The installation folder of %1").arg(nodeLabel(input.plan, i)), i);
@@ -88,7 +88,7 @@ void sourceIncomplete(const RuleInput &input, Issues &issues)
 void homeUnusable(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].home);
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].files());
         if (home == input.packs.homes.constEnd())
             continue;
         const bool isOther = home->isUsable() && home->productId != input.plan.product;
@@ -205,12 +205,19 @@ void membershipUnknown(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
         return;
-    for (const SurveyedPack &pack : packsOf(input))
-        if (pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
-            issues.add(
-                pack.where, Text::tr("%1 lacks the cluster's membership settings").arg(pack.name),
-                Text::tr("The plan keeps those of each node. A new node would not join."),
-                byHand(Text::tr("Copy the clustering section of axis2.xml from a running node")));
+    const auto startsFromPack = [](const NodePlan &node) {
+        return node.snapshot.isEmpty() && node.like.isEmpty();
+    };
+    for (const SurveyedPack &pack : packsOf(input)) {
+        const bool isUsed = pack.isHome() ? input.plan.nodes[pack.node].like.isEmpty()
+                                          : std::ranges::any_of(input.plan.nodes, startsFromPack);
+        if (isUsed && pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
+            issues.add(pack.where,
+                       Text::tr("%1 lacks the cluster's membership settings").arg(pack.name),
+                       Text::tr("The plan keeps those of each node. A new node would not join."),
+                       byHand(Text::tr(
+                           "Let each new node take the settings of a running node (\"like\")")));
+    }
 }
 
 /// Either receiver may become the active one, which sends the alerts (facts: event processing,
@@ -255,9 +262,9 @@ void configured(const RuleInput &input, Issues &issues)
 bool needsJarsOf(const RuleInput &input, const SurveyedPack &pack)
 {
     if (pack.isHome())
-        return true;
+        return input.plan.nodes[pack.node].like.isEmpty() || !pack.survey.edited.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
-        return !input.packs.homes.contains(node.home);
+        return !input.packs.homes.contains(node.files()) && node.like.isEmpty();
     });
 }
 

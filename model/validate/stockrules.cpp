@@ -20,7 +20,7 @@ void addForHomes(const RuleInput &input, Issues &issues, IsSo isSo, const QStrin
     QStringList nodes;
     QString where;
     for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].home);
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].files());
         if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
             !isSo(*home))
             continue;

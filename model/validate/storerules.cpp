@@ -99,7 +99,11 @@ bool areStoresPlaced(const RuleInput &input)
 {
     const auto isPlaced = [&input](const NodePlan &node) {
         return std::ranges::any_of(
-            input.packs.homes.value(node.home).edited,
+            input.packs.homes
+                .value(node.like.isEmpty() || input.plan.node(node.like) == nullptr
+                           ? node.files()
+                           : input.plan.node(node.like)->files())
+                .edited,
             [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };
     return !input.plan.nodes.isEmpty() && std::ranges::all_of(input.plan.nodes, isPlaced);

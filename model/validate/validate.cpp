@@ -95,7 +95,7 @@ bool RuleInput::knowsJars() const
     if (packs.source && isOfProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
-        const auto home = packs.homes.constFind(node.home);
+        const auto home = packs.homes.constFind(node.files());
         return home != packs.homes.constEnd() && isOfProduct(*home);
     });
 }

@@ -1,61 +1,31 @@
 #include "work/clusterwork.h"
 
 #include "apply/homechanges.h"
-#include "change/computechanges.h"
 #include "pack/packproduct.h"
 #include "support/text.h"
 
+#include <QFileInfo>
+
 namespace das {
 
-namespace {
-
-/// Computes one node after the other on one thread, and opens their packs.
-class NodeWorker {
-public:
-    NodeWorker(const ClusterWork &work, const QList<NodeStart> &nodes, NodeTask task)
-        : m_work(work),
-          m_nodes(nodes),
-          m_task(std::move(task))
-    {
-    }
-
-    Result<JobEnd> operator()(int job, const ContinueCheck &shouldContinue)
-    {
-        const NodeStart &start = m_nodes[job];
-        if (Result<> opened = open(start.path); !opened)
-            return tl::unexpected(opened.error());
-        const Result<NodeChanges> changes =
-            start.path == start.node.home
-                ? changesOfHome(*m_work.profile, m_work.plan, start.node, m_work.secrets, *m_pack)
-                : m_changes->of(start.node);
-        if (!changes)
-            return tl::unexpected(changes.error());
-        return m_task(job, *m_pack, *changes, shouldContinue);
-    }
-
-private:
-    Result<> open(const QString &path)
-    {
-        if (m_pack && m_path == path)
-            return {};
-        Result<std::unique_ptr<PackSource>> pack = openPack(path);
+Result<NodeChanges> WorkChanges::of(const NodeStart &start)
+{
+    if (!m_pack || m_path != start.path) {
+        Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, start.path);
         if (!pack)
             return tl::unexpected(pack.error());
-        m_path = path;
+        m_path = start.path;
         m_pack = std::move(*pack);
         m_changes.emplace(*m_work.profile, m_work.plan, m_work.secrets, *m_pack);
-        return {};
     }
-
-    const ClusterWork &m_work;
-    const QList<NodeStart> &m_nodes;
-    NodeTask m_task;
-    QString m_path;
-    std::unique_ptr<PackSource> m_pack;
-    std::optional<PackChanges> m_changes; ///< of that pack
-};
-
-} // namespace
+    Result<NodeChanges> changes =
+        start.path == start.node.home
+            ? changesOfHome(*m_work.profile, m_work.plan, start.node, m_work.secrets, *m_pack)
+            : m_changes->of(start.node);
+    if (changes && !changes->objection.isEmpty() && !m_work.isPreview)
+        return fail(changes->objection);
+    return changes;
+}
 
 Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile)
 {
@@ -86,11 +56,21 @@ Result<std::unique_ptr<PackSource>> openPackOf(const ProductProfile &profile, co
     return pack;
 }
 
-QList<NodeStart> startsFromSource(const ClusterWork &work)
+QList<NodeStart> startsOfBundles(const ClusterWork &work)
 {
     QList<NodeStart> starts;
     for (const NodePlan &node : work.plan.nodes)
-        starts.append({node, work.source});
+        starts.append({node, node.snapshot.isEmpty() ? work.source : node.snapshot});
+    return starts;
+}
+
+QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
+{
+    QList<NodeStart> starts = startsOfBundles(work);
+    for (auto &[node, path] : starts) {
+        if (node.snapshot.isEmpty() && !node.home.isEmpty() && QFileInfo(node.home).isDir())
+            path = node.home;
+    }
     return starts;
 }
 
@@ -99,9 +79,11 @@ Result<> forEachNode(const ClusterWork &work, const QList<NodeStart> &nodes,
                      const std::function<bool(int)> &begin)
 {
     return runJobs(static_cast<int>(nodes.size()), begin, [&]() -> JobWorker {
-        return [worker = std::make_shared<NodeWorker>(work, nodes, newTask())](
+        return [&nodes, task = newTask(), changes = std::make_shared<WorkChanges>(work)](
                    int job, const ContinueCheck &shouldContinue) {
-            return (*worker)(job, shouldContinue);
+            return changes->of(nodes[job]).and_then([&](const NodeChanges &node) {
+                return task(job, node, shouldContinue);
+            });
         };
     });
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "change/nodechanges.h"
+#include "change/computechanges.h"
 #include "pack/packsource.h"
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
@@ -16,11 +16,12 @@ namespace das {
 
 /// What the configuration of a cluster is computed from; by value, so that a worker thread has it.
 struct ClusterWork {
-    ClusterPlan plan; ///< the paths of its jars are absolute
+    ClusterPlan plan; ///< the paths of its jars and snapshots are absolute
     Secrets secrets;
     QString source; ///< the stock pack, absolute
     const ProductProfile *profile = nullptr;
-    QString planFile = {}; ///< empty if the plan was not saved
+    QString planFile = {};  ///< empty if the plan was not saved
+    bool isPreview = false; ///< nothing is written: no NodeChanges::objection counts
 };
 
 /// Why a pack that can be read is not one of the product; nothing if it is.
@@ -35,18 +36,33 @@ struct NodeStart {
     QString path;
 };
 
-/// Every node of the plan, from the stock pack.
-QList<NodeStart> startsFromSource(const ClusterWork &work);
+/// Every node of the plan: from its snapshot, else from the stock pack.
+QList<NodeStart> startsOfBundles(const ClusterWork &work);
+/// The same, but from its home where that is a folder of this computer.
+QList<NodeStart> startsAsTheyAre(const ClusterWork &work);
+
+/// Computes what one node after the other becomes, on one thread. It refers to the work.
+class WorkChanges {
+public:
+    explicit WorkChanges(const ClusterWork &work) : m_work(work) {}
+
+    /// Fails as openPackOf() and PackChanges::of() do.
+    Result<NodeChanges> of(const NodeStart &start);
+
+private:
+    const ClusterWork &m_work;
+    QString m_path;
+    std::unique_ptr<PackSource> m_pack;
+    std::optional<PackChanges> m_changes; ///< of that pack
+};
 
 /// What is to be done with the changes of the node of that number. It runs beside others; what it
 /// returns is called in the order of the nodes.
-using NodeTask =
-    std::function<Result<JobEnd>(int index, const PackSource &pack, const NodeChanges &changes,
-                                 const ContinueCheck &shouldContinue)>;
+using NodeTask = std::function<Result<JobEnd>(int index, const NodeChanges &changes,
+                                              const ContinueCheck &shouldContinue)>;
 
 /// Computes what each node becomes and hands it to a task of `newTask`, which makes one for each
 /// thread. No node is kept, so memory does not grow with their number. `begin` as for runJobs().
-/// The packs have been proved to be of the product.
 Result<> forEachNode(
     const ClusterWork &work, const QList<NodeStart> &nodes,
     const std::function<NodeTask()> &newTask,

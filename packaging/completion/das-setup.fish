@@ -43,6 +43,7 @@ complete -c das-setup -n __fish_is_first_token -a report -d 'Create a report abo
 complete -c das-setup -n __fish_is_first_token -a databases -d 'Print the SQL that creates the databases, or create them'
 complete -c das-setup -n __fish_is_first_token -a verify -d 'Verify that all nodes have joined the cluster'
 complete -c das-setup -n __fish_is_first_token -a import -d 'Import an existing cluster into a plan'
+complete -c das-setup -n __fish_is_first_token -a snapshot-script -d 'Print a script that takes a snapshot on a node'
 
 set -l of __fish_seen_subcommand_from
 set -l plan check probe diff apply bundle ansible rollout diagram report databases verify
@@ -73,12 +74,13 @@ complete -c das-setup -n "$of rollout" -l user -x -a '(__fish_complete_users)' -
 complete -c das-setup -n "$of rollout" -l owner -x -a '(__fish_complete_users)' -d 'User that runs the servers'
 complete -c das-setup -n "$of rollout" -l check -d 'Check the nodes only'
 complete -c das-setup -n "$of rollout" -l no-databases -d 'Do not create databases and tables'
-complete -c das-setup -n "$of rollout" -l new-keys -d 'Trust unknown host keys'
-complete -c das-setup -n "$of rollout" -l settings -rF -d 'Settings for the playbooks'
+complete -c das-setup -n "$of rollout import" -l new-keys -d 'Trust unknown host keys'
+complete -c das-setup -n "$of rollout import" -l settings -rF -d 'Settings for the playbooks'
 complete -c das-setup -n "$of diagram" -l out -rF -d 'SVG file to create'
 complete -c das-setup -n "$of diagram" -l slide -d 'Flow of events, in 16:9'
 complete -c das-setup -n "$of report" -l out -rF -d 'HTML file to create'
 complete -c das-setup -n "$of databases" -l create -d 'Create what is missing on the server'
 complete -c das-setup -n "$of databases" -l tables -d 'Also create the tables'
 complete -c das-setup -n "$of verify" -l logs -x -a '(__das_setup_logs)' -d 'Logs of nodes'
+complete -c das-setup -n "$of import" -l yes -d 'Sign in to the other members'
 complete -c das-setup -n "$of import" -l out -rF -d 'Plan file to create'

@@ -7,6 +7,7 @@ if [ "${1:-}" = --check ]; then
 fi
 bundle=
 refused=0
+is_edited=0
 changes=0
 makes_link=0
 
@@ -17,10 +18,12 @@ object() {
 
 # each_target COMMAND: runs COMMAND MODE BEFORE AFTER PATH SOURCE for each file of the bundle, and
 # for each that an earlier write changed and this bundle does not: that one becomes stock again. Jars
-# that came with it stay, since others may use them by now.
+# that came with it stay, since others may use them by now; so does all, if the bundle was made from
+# what the node has.
 each_target() {
     task=$1
     each_file target || return 1
+    [ "$from_snapshot" = 0 ] || return 0
     paths=$(for name in $writes; do cut -d ' ' -f 3- "$backups/$name/list"; done | sort -u)
     while IFS= read -r path; do
         if [ -n "$path" ] && each_file is_other; then
@@ -111,7 +114,8 @@ check_home() { # MODE BEFORE AFTER PATH
     elif [ "$now" = - ]; then
         object "$home/$4 is missing: it belongs to the stock pack"
     else
-        object "$home/$4 is neither the stock file nor this bundle's: it was edited. Put the stock file back, or make a bundle from this home"
+        object "$home/$4 is neither the original file nor this bundle's: it was edited"
+        is_edited=1
     fi
 }
 
@@ -241,6 +245,9 @@ if [ -z "$check" ] && [ -e "$step/open" ]; then
 fi
 each_target check_home
 check_link
+if [ "$is_edited" = 1 ]; then
+    complain "for a bundle that keeps these edits, send a snapshot to whoever made this one: sh $(dirname -- "$0")/snapshot.sh $home >$node.snapshot"
+fi
 if [ "$refused" = 1 ]; then
     refuse "nothing was changed in $home"
 fi

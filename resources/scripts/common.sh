@@ -18,18 +18,22 @@ suffix=.das-setup-new # no file the product looks for ends so
 
 trap '' PIPE # whoever reads this may go away in the middle
 
+hash_of_input() {
+    case $hash_tool in
+    sha256sum) hash=$(sha256sum) ;;
+    shasum) hash=$(shasum -a 256) ;;
+    openssl) hash=$(openssl dgst -sha256 -r) ;;
+    esac
+    printf '%s\n' "${hash%% *}"
+}
+
 # Prints the SHA-256 of the file $1, or - where there is none.
 hash_of() {
-    if [ ! -f "$1" ]; then
-        hash=-
+    if [ -f "$1" ]; then
+        hash_of_input <"$1"
     else
-        case $hash_tool in
-        sha256sum) hash=$(sha256sum <"$1") ;;
-        shasum) hash=$(shasum -a 256 <"$1") ;;
-        openssl) hash=$(openssl dgst -sha256 -r <"$1") ;;
-        esac
+        echo -
     fi
-    printf '%s\n' "${hash%% *}"
 }
 
 find_hash_tool() {

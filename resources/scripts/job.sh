@@ -3,7 +3,7 @@
 # The last line is "ended CODE": 0 all is done, 1 the server runs again as before, 2 nothing was touched, 3 it does not run. Lines
 # that begin with ">" are of the server's log.
 # The environment says more: das_start and das_started_as, the lines that start the server now and before; das_account, which runs
-# it; das_service, that of systemd to make; das_goal, what its log has to say; das_timeout, seconds; das_folder, which goes at the end.
+# it, else whoever ran it last; das_service, that of systemd to make; das_goal, what its log has to say; das_timeout, seconds; das_folder, which goes at the end.
 usage='DAS_HOME STEP...    (service, stop, apply, rollback, start)'
 
 signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
@@ -95,7 +95,7 @@ start_server() { # LINE
 run_line() { # LINE
     if [ "$is_service" = 1 ]; then
         systemctl start "$das_service"
-    elif [ "$user" = 0 ] && [ -n "$das_account" ]; then
+    elif [ "$user" = 0 ] && [ "${das_account:-root}" != root ]; then
         (cd -- "$home" && su "$das_account" -s /bin/sh -c "$1") # which sets its limits too
     else
         (cd -- "$home" && sh -c "$1")
@@ -161,6 +161,13 @@ shift
 server_home=$home${analytics_folder:+/$analytics_folder}
 log_file=$home/$log
 room=$backups/job/room
+if [ -z "$das_account" ]; then # root must not take over the server of another user
+    server=$(server_of "$server_home")
+    read -r _ _ das_account _ <<LAST
+$(if [ -n "$server" ]; then ls -ld "/proc/$server"; else as_owner ls -ld -- "$log_file"; fi 2>/dev/null)
+LAST
+    id -u -- "$das_account" >/dev/null 2>&1 || das_account=
+fi
 for step in "$@"; do
     case $step in
     service) make_service || exit 2 ;;

@@ -153,6 +153,7 @@ private slots:
         QStringList holders;
         for (const QByteArray &entry : list.readAllStandardOutput().trimmed().split('\n')) {
             if (zipEntry(path(u"out/receiver1.zip"_s), QString::fromUtf8(entry))
+                    .replace("--with-secrets", "")
                     .contains("-secret"))
                 holders.append(QString::fromUtf8(entry).section(u'/', -1));
         }

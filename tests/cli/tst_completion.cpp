@@ -36,7 +36,7 @@ QSet<QString> optionsAmong(const QStringList &offers)
 /// The rest of what is offered, without the explanations of zsh.
 QSet<QString> wordsAmong(const QStringList &offers)
 {
-    static const QRegularExpression word(u"^[a-z]+(?=:|$)"_s);
+    static const QRegularExpression word(u"^[a-z][a-z-]*(?=:|$)"_s);
     QSet<QString> names;
     for (const QString &offer : offers) {
         if (const auto match = word.match(offer); match.hasMatch())

@@ -9,6 +9,7 @@
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/serverprocess.h"
+#include "support/stock.h"
 
 #include <yaml-cpp/yaml.h>
 
@@ -70,7 +71,9 @@ class TestAnsibleExport : public QObject {
 
     Result<WrittenExport> write(const BundleProgress &progress = {}) const
     {
-        return writeAnsible({m_plan, {}, {}, &profile()}, *samplePack(), out(), progress);
+        return writeAnsible(
+            {m_plan, {}, test::sourceFolder() + u"/resources/samplepack"_s, &profile()}, out(),
+            progress);
     }
 
     YAML::Node yaml(const QString &name) const

@@ -346,6 +346,12 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         [](ClusterPlan &p) { p.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s; });
     row("error node.database.secret nodes/1/databaseUrl",
         [](ClusterPlan &p) { p.nodes[1].databaseUrl = u"jdbc:mysql://db2/own?password=s3cret"_s; });
+    row("error node.like.unknown nodes/1/like",
+        [](ClusterPlan &p) { p.nodes[1].like = u"gone"_s; });
+    row("warning node.like.missing nodes/1/like", [](ClusterPlan &p) {
+        for (NodePlan &node : p.nodes)
+            node.snapshot = &node == &p.nodes[1] ? QString() : node.id + u".snapshot"_s;
+    });
     row("error database.url.secret databases/users/url", [](ClusterPlan &p) {
         p.databases.users.url = u"jdbc:mysql:loadbalance://a,b/u?password=s3cret"_s;
     });

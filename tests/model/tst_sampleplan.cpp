@@ -42,6 +42,8 @@ void TestSamplePlan::theDefaultIsTheGuidesCluster()
                          .databaseSchema = {},
                          .databaseUrl = {},
                          .home = u"/home/receiver1/wso2das-3.0.0"_s,
+                         .snapshot = {},
+                         .like = {},
                          .unknown = {}};
     QVERIFY(plan.nodes.first() == first);
     QCOMPARE(plan.source, u"wso2das-3.0.0.zip"_s);

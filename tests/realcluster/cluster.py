@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -16,6 +17,9 @@ from hosts import ACCOUNT, GATEWAY, HOME, Host, begin, run
 BEGAN = time.monotonic()
 ROLES = {'node1': ('receiver', 'indexer', 'analyzer', 'dashboard'), 'node2': ('receiver', 'indexer', 'analyzer', 'dashboard'),
          'node3': ('indexer', 'dashboard')}
+# What people have that no plan knows.
+OWN_FILE = 'repository/resources/security/partner.jks'
+OWN_SECRET = b'secret of a partner'
 
 
 def say(mark, text):
@@ -84,7 +88,7 @@ class Watch:
 class Cluster:
     def __init__(self, program, store, pack, folder):
         self.program, self.pack, self.folder = program, pack, folder
-        self.password = ''
+        self.password, self.owner = '', ACCOUNT
         begin(self.folder)
         self.database = Database(store / 'mysql-5.7.20/bin', self.folder)
         self.hosts = [Host(self.folder, number, store / 'java') for number in (1, 2, 3)]
@@ -107,11 +111,50 @@ class Cluster:
         self.plan['connections']['main']['user'] = name
         self.password = password
 
+    def change_password(self, name, password):
+        run(*self.database.client, f"ALTER USER {name} IDENTIFIED BY '{password}'")
+        self.password = password
+
+    def node(self, number):
+        host = self.hosts[number - 1]
+        return {'id': host.name, 'roles': list(ROLES[host.name]), 'ip': host.address, 'port': 4000, 'portOffset': 0, 'home': HOME,
+                'database': f'das_{host.name}', 'hostName': f'{host.name}.example', 'managementHostName': f'mgt.{host.name}.example'}
+
     def set_nodes(self, *numbers):
-        self.plan['nodes'] = [
-            {'id': host.name, 'roles': list(ROLES[host.name]), 'ip': host.address, 'port': 4000, 'portOffset': 0, 'home': HOME,
-             'database': f'das_{host.name}', 'hostName': f'{host.name}.example', 'managementHostName': f'mgt.{host.name}.example'}
-            for host in (self.hosts[number - 1] for number in numbers)]
+        self.plan['nodes'] = [self.node(number) for number in numbers]
+
+    def save(self):
+        plan = self.folder / 'cluster.dasplan'
+        plan.write_text(json.dumps(self.plan, indent=1))
+        return plan
+
+    def set_up_by_hand(self, *numbers):
+        """With the right values and more, and no trace of das-setup."""
+        self.set_nodes(*numbers)
+        self.das_setup('databases', self.save(), '--create', '--tables')
+        self.das_setup('bundle', self.save(), '--full', '--out', self.folder / 'whole')
+        hosts = [self.hosts[number - 1] for number in numbers]
+        for host in hosts:
+            host.lose_everything()
+            shutil.move(self.folder / f'whole/{host.name}.zip', host.root / 'root/pack.zip')
+            host.do(f'unzip -q pack.zip -d pack && mv pack/* {HOME} && cat {HOME}/das-setup/hosts >>/etc/hosts && rm -r {HOME}/das-setup')
+            (host.home / OWN_FILE).write_bytes(OWN_SECRET)
+            for name in 'carbon.xml', 'datasources/master-datasources.xml':
+                with (host.home / 'repository/conf' / name).open('ab') as file:
+                    file.write(b'<!-- <password>%s</password> -->' % OWN_SECRET)
+            host.do(f'chown -R {ACCOUNT}: {HOME} && chmod 700 {HOME} && ln -sfn {HOME} /opt/das-link')
+            host.do(f'cd {HOME} && setsid su -s /bin/sh {ACCOUNT} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')
+        wait_for(lambda: all(host.log.exists() for host in hosts), 120, 'all start')
+
+    def import_from(self, number):
+        for host in self.hosts:
+            host.do('useradd -p "*" -d /tmp visitor && echo "visitor ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/visitor')
+        plan = self.folder / 'cluster.dasplan'
+        self.das_setup('import', f'visitor@{self.hosts[number - 1].address}', '--yes', '--settings', self.settings, '--out', plan)
+        self.plan = json.loads(plan.read_text())
+        password, self.password = self.password, ''
+        self.das_setup('diff', plan)
+        self.password = password
 
     def das_setup(self, *arguments, code=0):
         done = subprocess.run([self.program, *map(str, arguments)], text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
@@ -122,9 +165,7 @@ class Cluster:
         return done.stdout
 
     def deploy(self, *options, code=0):
-        plan = self.folder / 'cluster.dasplan'
-        plan.write_text(json.dumps(self.plan, indent=1))
-        return self.das_setup('rollout', plan, '--user', 'root', '--owner', ACCOUNT, '--new-keys', '--settings', self.settings, *options,
+        return self.das_setup('rollout', self.save(), '--user', 'root', '--owner', self.owner, '--new-keys', '--settings', self.settings, *options,
                               code=code)
 
     def deploy_until_a_server_stops(self):

@@ -2,6 +2,7 @@
 import os
 import re
 import shutil
+import signal
 import subprocess
 import zipfile
 from pathlib import Path
@@ -106,6 +107,17 @@ class Host:
     def last_lines(self):
         lines = self.log.read_text(errors='replace').splitlines() if self.log.exists() else []
         return [line[:300] for line in lines if not line.startswith('\t')][-30:]
+
+    def configuration(self):
+        """The bytes of each file that people edit or add, and of its id. Its parts of the index change as members come and go."""
+        return {str(path.relative_to(self.home)): path.read_bytes()
+                for folder in ('repository/conf', 'repository/resources/security', 'repository/components/lib')
+                for path in (self.home / folder).rglob('*') if path.is_file() and not path.name.startswith('local-shard')}
+
+    def lose_everything(self):
+        if self.server():
+            os.kill(self.server(), signal.SIGKILL)
+        self.do(f'rm -rf {HOME}* /opt/das-link')
 
     def differences(self, pack, home=None):
         """Files of the pack's configuration and launchers that are others there."""

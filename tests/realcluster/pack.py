@@ -122,6 +122,8 @@ def main():
             if not name or name in files or name.startswith(CONF) and not name.startswith(OF_KERNEL):
                 continue
             data = kernel.read(entry)
+            if name.endswith('log4j2.properties'):  # the products begin a new log at midnight only (facts: logs, file)
+                data = data.replace(b'CARBON_LOGFILE.policies.size.size=10MB', b'CARBON_LOGFILE.policies.size.size=100GB')
             entry.filename = TOP + name
             pack.writestr(entry, data)
             if name == 'dbscripts/mysql.sql':

@@ -1,11 +1,11 @@
-"""run.py DAS-SETUP STORE PACK FOLDER: see run.sh. Ends with 1 at the first thing that is not as it should be."""
+"""run.py DAS-SETUP STORE PACK FOLDER [STEP...]: see run.sh. Ends with 1 at the first thing that is not as it should be."""
 import sys
 from pathlib import Path
 
-from cluster import Cluster, expect, say
-from hosts import HOSTS_FILE
+from cluster import OWN_FILE, OWN_SECRET, Cluster, expect, say
+from hosts import ACCOUNT, HOSTS_FILE
 
-cluster = Cluster(*map(Path, sys.argv[1:]))
+cluster = Cluster(*map(Path, sys.argv[1:5]))
 
 
 def first_deployment():
@@ -90,10 +90,61 @@ def way_back():
         expect('the hosts file is as it was', (host.root / 'etc/hosts').read_text() == HOSTS_FILE)
 
 
+def cluster_of_others():
+    """Somebody sets up a pair by hand. All that is known of it is one address, and a user who may use sudo."""
+    cluster.change_account('theirs', 'old password')
+    cluster.set_up_by_hand(1, 2)
+    cluster.expect_running(1, 2)
+    before = [host.configuration() for host in cluster.hosts[:2]]
+    cluster.import_from(1)
+    expect('both nodes are found', [node['id'] for node in cluster.plan['nodes']] == ['node1', 'node2'], cluster.plan)
+    expect('nothing was changed', before == [host.configuration() for host in cluster.hosts[:2]])
+    snapshots = b''.join(path.read_bytes() for path in cluster.folder.glob('cluster.snapshots/*'))
+    expect('no password has left a node', snapshots and b'old password' not in snapshots and OWN_SECRET not in snapshots)
+
+
+def new_password_for_others():
+    before = [host.configuration() for host in cluster.hosts[:2]]
+    cluster.change_password('theirs', 'new password')
+    cluster.owner = ''
+    with cluster.watched() as seen:
+        cluster.deploy()
+    expect('each node restarted once, and the other one ran meanwhile', seen.is_one_by_one('node1', 'node2'), seen)
+    cluster.owner = ACCOUNT
+    expect('each runs as the user that it had', {Path(f'/proc/{server}').owner() for server in cluster.servers().values()} == {ACCOUNT})
+    wanted = [{path: text.replace(b'old password', b'new password') for path, text in files.items()} for files in before]
+    expect('every other byte is kept', wanted == [host.configuration() for host in cluster.hosts[:2]])
+    cluster.expect_running(1, 2)
+
+
+def nodes_like_their_peer():
+    """One is lost with all its files, and one is added."""
+    first, second, third = cluster.hosts
+    before, server = second.configuration(), first.server()
+    for host in second, third:
+        host.lose_everything()
+    cluster.plan['source'] = str(cluster.pack)
+    said = cluster.deploy(code=2)
+    expect('a lost node is not built from the pack alone', 'node2 has lost its configuration' in said, said)
+    cluster.plan['nodes'][1]['like'] = 'node1'
+    cluster.plan['nodes'].append(dict(cluster.node(3), like='node1'))
+    cluster.plan['pattern'] = 'custom'
+    cluster.deploy()
+    expect('their peer goes on running', first.server() == server)
+    after = second.configuration()
+    different = [path for path in before if before[path] != after.get(path) and not path.endswith(('axis2.xml', 'tasks-config.xml'))]
+    expect('the lost node is as it was, with its id', not different, different)
+    expect('the new one has what no plan knows', OWN_SECRET in third.configuration()[OWN_FILE])
+    cluster.expect_running(1, 2, 3)
+    before = cluster.servers()
+    cluster.deploy()
+    expect('then nothing is left to do', cluster.servers() == before and OWN_FILE in third.configuration())
+
+
 STEPS = (first_deployment, nothing_to_do, changed_value, lost_connection, added_node, server_that_does_not_come_up, removed_node, power_cut,
-         way_back)
+         way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer)
 try:
-    for step in STEPS:
+    for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or STEPS:
         say('', step.__name__.replace('_', ' '))
         step()
 except SystemExit:

@@ -1,8 +1,9 @@
 #!/bin/sh
-# run.sh DAS-SETUP: deploys a cluster of real servers with that program alone, to hosts that begin empty. README.md says more.
+# run.sh DAS-SETUP [STEP...]: deploys a cluster of real servers with that program alone, to hosts that begin empty. README.md says more.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 program=$(realpath "$1")
+shift
 stock=$(realpath -m "${DAS_SETUP_STOCK:-$here/../../../shared/stock}")/wso2das-3.1.0
 store=${DAS_REALSERVERS:-${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/realservers}
 
@@ -34,4 +35,4 @@ fi
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 # What is started and mounted there ends with these namespaces, which have no way out.
-unshare --net --mount --pid --fork --kill-child --mount-proc python3 "$here/run.py" "$program" "$store" "$pack" "$folder"
+unshare --net --mount --pid --fork --kill-child --mount-proc python3 "$here/run.py" "$program" "$store" "$pack" "$folder" "$@"

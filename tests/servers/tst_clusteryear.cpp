@@ -125,6 +125,23 @@ private slots:
                          "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
     }
 
+    void an_edit_by_hand_outlasts_the_deployments_after_it()
+    {
+        const QString file = m_plan.node(u"dashboard"_s)->home + u"/repository/conf/carbon.xml"_s;
+        const QByteArray edit = "<!-- <password>own</password> -->";
+        QVERIFY_OK(writeFile(file, readFile(file).value() + edit, kPublicFile));
+        const auto node = std::ranges::find(m_plan.nodes, u"dashboard"_s, &NodePlan::id);
+        for (const QString &name : {u"first.example.com"_s, u"second.example.com"_s}) {
+            node->hostName = name;
+            const test::CliRun done = run();
+            QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
+            QCOMPARE(news(), u"-dashboard +dashboard"_s);
+            QVERIFY(readFile(file).value().contains(name.toUtf8()));
+            QVERIFY(readFile(file).value().endsWith(edit));
+        }
+        QVERIFY_OK(writeFile(file, readFile(file).value().chopped(edit.size()), kPublicFile));
+    }
+
     void new_node_joins_and_the_others_run_on()
     {
         NodePlan node = *m_plan.node(u"indexer1"_s);

@@ -13,13 +13,16 @@ namespace das::test {
 class StandInServer {
 public:
     /// `socket`: one of ours that it has too.
-    explicit StandInServer(const QString &home, qintptr socket = -1)
+    explicit StandInServer(const QString &home, qintptr socket = -1,
+                           const QStringList &options = {})
     {
         m_process.setChildProcessModifier([socket] { ::fcntl(int(socket), F_SETFD, 0); });
         constexpr int kLengthOfFile = 100;
         m_process.start(QStringLiteral("sh"),
-                        {QStringLiteral("-c"), QStringLiteral("echo; read line"),
-                         QStringLiteral("java"), QStringLiteral("-Dcarbon.home=") + home});
+                        QStringList{QStringLiteral("-c"), QStringLiteral("echo; read line"),
+                                    QStringLiteral("java"),
+                                    QStringLiteral("-Dcarbon.home=") + home} +
+                            options);
         const QByteArray number = QByteArray::number(m_process.processId()) + '\n';
         // Qt calls it started before Linux shows its command line.
         if (!m_process.waitForReadyRead() ||

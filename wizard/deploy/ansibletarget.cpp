@@ -35,7 +35,7 @@ QList<DeployRow> AnsibleTarget::rows() const
             {.name = u"rollback.yml"_s},
             {.name = u"group_vars/"_s, .files = 3},
             {.name = u"host_vars/"_s, .files = count()},
-            {.name = u"bundles/"_s, .files = qsizetype(3) * count()},
+            {.name = u"bundles/"_s, .files = qsizetype(3) * count() + 1},
             {.name = u"cluster/"_s, .files = changes().preview().clusterFiles}};
 }
 
@@ -43,10 +43,7 @@ DeployJob::Work AnsibleTarget::work(const QString &folder) const
 {
     return [input = workOf(session()),
             folder](const DeployJob::Progress &progress) -> Result<QStringList> {
-        const Result<std::unique_ptr<PackSource>> pack = openPackOf(*input.profile, input.source);
-        if (!pack)
-            return tl::unexpected(pack.error());
-        return writeAnsible(input, **pack, folder,
+        return writeAnsible(input, folder,
                             [&](int done, int /*total*/, const QString & /*nodeId*/) {
                                 return progress(done);
                             })

@@ -68,8 +68,6 @@ DeployJob::Work BundlesTarget::work(const QString &folder) const
 {
     return [input = workOf(session()), folder,
             isWhole = isWhole()](const DeployJob::Progress &progress) -> Result<QStringList> {
-        if (const auto pack = openPackOf(*input.profile, input.source); !pack)
-            return tl::unexpected(pack.error());
         const auto shouldContinue = [&](int done, int /*total*/, const QString & /*nodeId*/) {
             return progress(done);
         };

@@ -1,6 +1,5 @@
 #include "deploy/homereviews.h"
 
-#include "apply/homechanges.h"
 #include "apply/restorehomes.h"
 #include "deploy/homestarget.h"
 #include "pack/packsurvey.h"
@@ -22,8 +21,7 @@ Result<> fillIn(HomeReview &review, const ClusterWork &input, const NodePlan &no
     if (!pack)
         return tl::unexpected(pack.error());
     review.server = runningServer(**pack, *input.profile);
-    const Result<NodeChanges> changes =
-        changesOfHome(*input.profile, input.plan, node, input.secrets, **pack);
+    const Result<NodeChanges> changes = WorkChanges(input).of({node, node.home});
     if (!changes)
         return tl::unexpected(changes.error());
     review.changes.files = changes->files;

@@ -69,15 +69,15 @@ void RolloutTarget::refresh()
 
 bool RolloutTarget::canLook() const
 {
-    return !plan().nodes.isEmpty() && !plan().source.isEmpty() && checkRollout(plan()) &&
-           findAnsible() && countIssues(session().issues()).errors == 0;
+    return !plan().nodes.isEmpty() && (!plan().source.isEmpty() || !needsPack(plan())) &&
+           checkRollout(plan()) && findAnsible() && countIssues(session().issues()).errors == 0;
 }
 
 QString RolloutTarget::reasonNotReady() const
 {
     if (plan().nodes.isEmpty())
         return tr("Add nodes to the plan");
-    if (plan().source.isEmpty())
+    if (plan().source.isEmpty() && needsPack(plan()))
         return tr("Choose a product pack");
     if (!checkRollout(plan()))
         return tr("Not available with Secure Vault");

@@ -81,7 +81,12 @@ const std::array<ColumnRow, kNodeColumnCount> &columnRows()
           QT_TRANSLATE_NOOP(
               "das::NodeColumns",
               "The folder on the node that contains the unpacked product pack (DAS_HOME)."),
-          "home"_L1, "", &NodePlan::home}}};
+          "home"_L1, "", &NodePlan::home},
+         {QT_TRANSLATE_NOOP("das::NodeColumns", "Settings from"),
+          QT_TRANSLATE_NOOP("das::NodeColumns",
+                            "For a new or lost node: the node whose configuration, keystores and "
+                            "jars it gets."),
+          "like"_L1, "dashboard1", &NodePlan::like}}};
     return rows;
 }
 
@@ -110,7 +115,7 @@ QList<NodeColumn> columnsOf(NodeView view)
 {
     using enum NodeColumn;
     if (view == NodeView::NamesAndFolders)
-        return {Id, HostName, ManagementHostName, Database, Home};
+        return {Id, HostName, ManagementHostName, Database, Home, Like};
     return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, Offset, Https};
 }
 
@@ -163,7 +168,8 @@ bool isNumber(NodeColumn column)
 
 bool isName(NodeColumn column)
 {
-    return rowOf(column).text != nullptr && column != NodeColumn::Address;
+    return rowOf(column).text != nullptr && column != NodeColumn::Address &&
+           column != NodeColumn::Like;
 }
 
 QString cellText(const NodePlan &node, NodeColumn column)

@@ -23,9 +23,10 @@ enum class NodeColumn : quint8 {
     HostName,
     ManagementHostName,
     Database,
-    Home
+    Home,
+    Like
 };
-inline constexpr int kNodeColumnCount = 13;
+inline constexpr int kNodeColumnCount = 14;
 
 /// Two views of one table instead of sideways scrolling.
 enum class NodeView : quint8 { RolesAndPorts, NamesAndFolders };

@@ -23,6 +23,10 @@ void rename(ClusterPlan &plan, int row, const QString &id)
     NodePlan &node = plan.nodes[row];
     if (!node.id.isEmpty() && plan.deploymentSync.autoCommitNode == node.id)
         plan.deploymentSync.autoCommitNode = id;
+    for (NodePlan &other : plan.nodes) {
+        if (!node.id.isEmpty() && other.like == node.id)
+            other.like = id;
+    }
     node.id = id;
 }
 
@@ -123,6 +127,7 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         copy.managementHostName.clear();
         copy.database.clear();
         copy.home.clear();
+        copy.snapshot.clear();
         deriveNames(grown, original, copy);
         ports.place(copy);
         grown.nodes.append(copy);

@@ -116,9 +116,15 @@ QString NodesPage::helpText() const
 void NodesPage::load(const ClusterPlan &plan)
 {
     m_model->sync();
-    m_table->setHasDatabases(
-        !plan.databases.local.isEmbedded ||
-        !std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::database));
+    const auto isEmpty = [&plan](QString NodePlan::*member) {
+        return std::ranges::all_of(plan.nodes, &QString::isEmpty, member);
+    };
+    QList<NodeColumn> unused;
+    if (plan.databases.local.isEmbedded && isEmpty(&NodePlan::database))
+        unused.append(NodeColumn::Database);
+    if (isEmpty(&NodePlan::like) && isEmpty(&NodePlan::snapshot))
+        unused.append(NodeColumn::Like);
+    m_table->setUnused(unused);
     m_empty->setVisible(plan.nodes.isEmpty());
     m_actions->refresh();
     m_advanced->load(plan);

@@ -71,9 +71,9 @@ void NodeTable::setView(NodeView view)
     emit viewChanged(view);
 }
 
-void NodeTable::setHasDatabases(bool hasDatabases)
+void NodeTable::setUnused(const QList<NodeColumn> &columns)
 {
-    if (std::exchange(m_hasDatabases, hasDatabases) != hasDatabases)
+    if (std::exchange(m_unused, columns) != columns)
         showColumns();
 }
 
@@ -261,8 +261,7 @@ void NodeTable::applyPalette()
 QList<NodeColumn> NodeTable::usedColumns() const
 {
     QList<NodeColumn> columns = columnsOf(m_view);
-    if (!m_hasDatabases)
-        columns.removeAll(NodeColumn::Database);
+    columns.removeIf([this](NodeColumn column) { return m_unused.contains(column); });
     return columns;
 }
 

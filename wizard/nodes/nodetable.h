@@ -18,8 +18,8 @@ public:
 
     NodeView view() const { return m_view; }
     void setView(NodeView view);
-    /// Whether there is something to say about databases of the nodes' own.
-    void setHasDatabases(bool hasDatabases);
+    /// Hides the columns about which the plan has nothing to say.
+    void setUnused(const QList<NodeColumn> &columns);
 
     /// The rows in which anything is selected, ascending.
     QList<int> selectedRows() const;
@@ -67,7 +67,7 @@ private:
 
     NodeTableModel &m_nodes;
     NodeView m_view = NodeView::RolesAndPorts;
-    bool m_hasDatabases = true;
+    QList<NodeColumn> m_unused;
 };
 
 } // namespace das

@@ -63,6 +63,8 @@ StepStatus PackChoice::status() const
 {
     const ProductProfile *profile = m_session.profile();
     const QString title = profile != nullptr ? profile->title : plan().product;
+    if (m_wanted.isEmpty() && !needsPack(plan()))
+        return {.summary = title, .state = StepState::Complete};
     if (m_wanted.isEmpty())
         return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};
     if (!m_inspection)

@@ -55,14 +55,15 @@ FilePreview filePreview(const FileChange &file, const FileComparison::Diffs &dif
     return preview;
 }
 
-Result<ClusterPreview> previewOf(const ClusterWork &work, const std::function<bool(int)> &begin)
+Result<ClusterPreview> previewOf(ClusterWork work, const std::function<bool(int)> &begin)
 {
-    if (const auto pack = openPackOf(*work.profile, work.source); !pack)
-        return tl::unexpected(pack.error());
+    work.isPreview = true;
+    const QList<NodeStart> starts =
+        work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work);
     ClusterPreview preview;
     const auto newTask = [&preview]() -> NodeTask {
         return [&preview, compared = std::make_shared<FileComparison>()](
-                   int /*index*/, const PackSource & /*pack*/, const NodeChanges &changes,
+                   int /*index*/, const NodeChanges &changes,
                    const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
             QList<FileComparison::Diffs> diffs;
             for (const FileChange &file : changes.files)
@@ -75,7 +76,7 @@ Result<ClusterPreview> previewOf(const ClusterWork &work, const std::function<bo
             };
         };
     };
-    if (const Result<> done = forEachNode(work, startsFromSource(work), newTask, begin); !done)
+    if (const Result<> done = forEachNode(work, starts, newTask, begin); !done)
         return tl::unexpected(done.error());
     ClusterPlan plan = work.plan;
     plan.nodes = plan.nodes.first(1); // as many files whatever the number of nodes

@@ -35,10 +35,10 @@ constexpr qreal kTreeWidth = 37;
 } // namespace
 
 ChangesPage::ChangesPage(PlanSession &session)
-    : PlanPage(
-          session,
-          {stepTitle(), tr("All changes to the original files. Nothing has been deployed yet.")},
-          {}),
+    : PlanPage(session,
+               {stepTitle(),
+                tr("All changes to the files of the nodes. Nothing has been deployed yet.")},
+               {}),
       m_changes(PlannedChanges::of(session)),
       m_model(new ChangeTreeModel(this)),
       m_tree(new ChangeTree(*m_model))

@@ -16,6 +16,10 @@ PlannedChanges::PlannedChanges(PlanSession &session) : QObject(&session), m_sess
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::outdate);
     connect(&session, &PlanSession::secretsChanged, this, &PlannedChanges::outdate);
+    connect(&session, &PlanSession::issuesChanged, this, [this] {
+        if (m_state == State::NotPossible) // the homes may be known now
+            outdate();
+    });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &PlannedChanges::finish);
     connect(&m_watcher, &QFutureWatcherBase::progressValueChanged, this,
             &PlannedChanges::progressed);
@@ -34,12 +38,16 @@ void PlannedChanges::request()
     ClusterWork input = workOf(m_session);
     if (input.profile == nullptr)
         return setNotPossible({tr("Choose a supported product")}, u"start"_s);
-    if (input.source.isEmpty())
+    const auto hasFiles = [this](const NodePlan &node) {
+        return !node.snapshot.isEmpty() || m_session.packs().homes.contains(node.home);
+    };
+    if (input.source.isEmpty() &&
+        (input.plan.nodes.isEmpty() || !std::ranges::all_of(input.plan.nodes, hasFiles)))
         return setNotPossible({tr("Choose a product pack")}, u"start"_s);
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
     for (const QString &name : databasePasswordNames(input.plan) + QStringList(kSvnPasswordName)) {
-        if (!input.secrets.contains(name))
+        if (!input.secrets.contains(name) && !input.source.isEmpty()) // else the nodes have theirs
             input.secrets.insert(name, kPasswordNotGiven);
     }
     m_state = State::Running;

@@ -1,6 +1,8 @@
 #include "start/readclusterpopover.h"
 
+#include "import/keptsnapshots.h"
 #include "widgets/controls.h"
+#include "widgets/fieldhelp.h"
 #include "widgets/pathlist.h"
 #include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"
@@ -9,6 +11,7 @@
 #include <QDir>
 #include <QDragEnterEvent>
 #include <QFileInfo>
+#include <QLineEdit>
 #include <QMimeData>
 #include <QPushButton>
 #include <QtConcurrentRun>
@@ -57,10 +60,13 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     setAcceptDrops(true);
     QVBoxLayout *layout = addColumn(tr("Import existing cluster"));
     layout->addWidget(new SecondaryLabel(
-        tr("Add the installation folder of each node, or a copy of it. You can also drop folders "
-           "here. DAS Setup does not change them and does not import passwords.")));
+        tr("DAS Setup changes nothing on the nodes and does not import passwords.")));
+    layout->addLayout(buildAddress());
+    m_homesText = new SecondaryLabel(tr("Or add the installation folder of each node. You can also "
+                                        "drop folders or snapshots here."));
+    layout->addWidget(m_homesText);
     layout->addWidget(m_homes);
-    layout->addLayout(buildFooter());
+    layout->addLayout(buildFooter(), 1);
     connect(m_homes, &PathList::addRequested, this, &ReadClusterPopover::addFolderRequested);
     connect(m_homes, &PathList::removed, this, &ReadClusterPopover::stop);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, &ReadClusterPopover::endReading);
@@ -68,11 +74,18 @@ ReadClusterPopover::ReadClusterPopover(QWidget *host)
     stop();
 }
 
+ReadClusterPopover::~ReadClusterPopover()
+{
+    m_watcher.cancel();
+}
+
 void ReadClusterPopover::openWith(const QStringList &homes, QWidget *anchor)
 {
     addHomes(homes);
     if (isHidden())
         openAt(anchor, Grid(this).x(kReadWidth));
+    if (!homes.isEmpty())
+        m_homes->setFocus();
 }
 
 void ReadClusterPopover::addHomes(const QStringList &homes)
@@ -105,31 +118,91 @@ void ReadClusterPopover::dropEvent(QDropEvent *event)
     addHomes(draggedFolders(*event->mimeData()));
 }
 
+QLayout *ReadClusterPopover::buildAddress()
+{
+    m_address = new QLineEdit;
+    m_address->setObjectName(u"readAddressEdit"_s);
+    m_address->setPlaceholderText(u"admin@192.0.2.11"_s);
+    m_address->setLayoutDirection(Qt::LeftToRight);
+    setHelp(*m_address, tr("The SSH user and the address of one node. DAS Setup finds the others. "
+                           "If its server is stopped, add the folder: admin@192.0.2.11:/opt/das"));
+    connect(m_address, &QLineEdit::textChanged, this, &ReadClusterPopover::stop);
+    m_password = new QLineEdit;
+    m_password->setObjectName(u"readSudoEdit"_s);
+    m_password->setEchoMode(QLineEdit::Password);
+    m_password->setPlaceholderText(tr("Password for sudo"));
+    m_password->setAccessibleName(m_password->placeholderText());
+    setHelp(*m_password, tr("The sudo password on the nodes. It is not saved."));
+    connect(m_password, &QLineEdit::textChanged, this, &ReadClusterPopover::refresh);
+    auto *label = new QLabel(tr("One &node, over SSH"));
+    label->setBuddy(m_address);
+    auto *row = newLayout<QHBoxLayout>();
+    row->addWidget(label);
+    row->addWidget(m_address, 1);
+    row->addWidget(m_password, 1);
+    return row;
+}
+
 QLayout *ReadClusterPopover::buildFooter()
 {
     const Grid grid(this);
-    auto *footer = newLayout<QHBoxLayout>();
+    auto *state = newLayout<QHBoxLayout>();
     m_stateIcon = new StateIcon;
-    footer->addWidget(m_stateIcon, 0, Qt::AlignTop);
+    state->addWidget(m_stateIcon, 0, Qt::AlignTop);
     m_state = new SecondaryLabel;
     m_state->setObjectName(u"readStateLabel"_s);
     m_state->setAlignment(Qt::AlignTop);
     m_state->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_state->setMinimumHeight(grid.g(3)); // an error has three lines: nothing jumps
-    footer->addWidget(m_state, 1);
+    m_state->setMinimumHeight(grid.g(2)); // an error has two lines: nothing jumps
+    state->addWidget(m_state, 1);
     QPushButton *cancel = newButton(tr("Cancel"), u"readCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &ReadClusterPopover::closeAndReturnFocus);
     m_read = newButton({}, u"readHomesButton"_s);
     connect(m_read, &QPushButton::clicked, this, &ReadClusterPopover::startReading);
-    for (QPushButton *button : {cancel, m_read})
-        footer->addWidget(button, 0, Qt::AlignBottom);
+    m_skip = newButton(tr("&Skip"), u"readSkipButton"_s);
+    connect(m_skip, &QPushButton::clicked, this, [this] {
+        m_remote.decline();
+        continueWith(m_remote);
+    });
+    auto *buttons = newLayout<QHBoxLayout>();
+    buttons->addStretch();
+    for (QPushButton *button : {cancel, m_skip, m_read})
+        buttons->addWidget(button);
+    auto *footer = newLayout<QVBoxLayout>();
+    footer->addLayout(state, 1);
+    footer->addLayout(buttons);
     return footer;
+}
+
+QStringList ReadClusterPopover::addresses() const
+{
+    return m_address->text().simplified().split(u' ', Qt::SkipEmptyParts);
 }
 
 void ReadClusterPopover::startReading()
 {
+    if (m_remote.question() == RemoteImport::Question::SudoPassword)
+        m_remote.setSudoPassword(m_password->text());
+    continueWith(m_remote.question() == RemoteImport::Question::None ? RemoteImport(addresses())
+                                                                     : m_remote);
+}
+
+void ReadClusterPopover::continueWith(const RemoteImport &remote)
+{
+    m_watcher.setFuture(QtConcurrent::run([remote, isRemote = !addresses().isEmpty(),
+                                           paths = m_homes->paths()](QPromise<Reading> &promise) {
+        Reading reading{remote, {}};
+        if (!isRemote)
+            reading.cluster = readCluster(paths);
+        else if (const Result<> ran = reading.remote.run([&] { return !promise.isCanceled(); });
+                 !ran)
+            reading.cluster = tl::unexpected(ran.error());
+        else if (reading.remote.question() == RemoteImport::Question::None)
+            reading.cluster = reading.remote.import(newSnapshotFolder(), {}, paths);
+        promise.addResult(reading);
+    }));
+    m_remote = RemoteImport();
     say(u"running"_s, tr("Importing. You can keep working."));
-    m_watcher.setFuture(QtConcurrent::run(readCluster, m_homes->paths()));
     refresh();
 }
 
@@ -137,31 +210,66 @@ void ReadClusterPopover::endReading()
 {
     if (m_watcher.future().resultCount() == 0)
         return; // what was stopped
-    const Result<ImportedCluster> cluster = m_watcher.result();
+    const Reading reading = m_watcher.result();
     stop();
-    if (!cluster) {
-        say(u"error"_s, cluster.error().text());
-        return;
+    if (!reading.cluster) {
+        m_remote = reading.remote;
+        showQuestion();
+    } else if (!*reading.cluster) {
+        say(u"error"_s, reading.cluster->error().text());
+    } else {
+        closeAndReturnFocus();
+        emit clusterRead(**reading.cluster);
     }
-    closeAndReturnFocus();
-    emit clusterRead(*cluster);
 }
 
-/// What is read of other folders is dropped.
+void ReadClusterPopover::showQuestion()
+{
+    const QStringList &hosts = m_remote.subjects();
+    const auto count = static_cast<int>(hosts.size());
+    const bool isOfPassword = m_remote.question() == RemoteImport::Question::SudoPassword;
+    refresh();
+    say(u"hint"_s,
+        isOfPassword ? tr("Enter the password for sudo on %1.").arg(hosts.first())
+        : m_remote.question() == RemoteImport::Question::HostKeys
+            ? tr("%n unknown host keys. Trust them?", nullptr, count) + u'\n' + hosts.join(u'\n')
+            : tr("Sign in to %n more hosts of the cluster?", nullptr, count) + u'\n' +
+                  hosts.join(u", "_s));
+    (isOfPassword ? static_cast<QWidget *>(m_password) : m_read)->setFocus();
+}
+
+/// What is read of other folders or hosts is dropped.
 void ReadClusterPopover::stop()
 {
+    m_watcher.cancel();
     m_watcher.setFuture({});
-    say({}, m_homes->paths().isEmpty() ? tr("Add one installation folder per node.")
-                                       : tr("The plan takes the value that most nodes have. "
-                                            "Differences are listed for review."));
+    m_remote = RemoteImport();
+    m_password->clear();
+    const bool isAddress = std::ranges::all_of(addresses(), isSshAddress);
+    say({}, !isAddress || (addresses().isEmpty() && m_homes->paths().isEmpty())
+                ? tr("Enter USER@HOST, or add one installation folder per node.")
+                : tr("The plan takes the value that most nodes have. Differences are listed for "
+                     "review."));
     refresh();
 }
 
 void ReadClusterPopover::refresh()
 {
+    using enum RemoteImport::Question;
+    const RemoteImport::Question question = m_remote.question();
     const auto count = static_cast<int>(m_homes->paths().size());
-    m_read->setText(count == 0 ? tr("Import") : tr("Import %n nodes", nullptr, count));
-    m_read->setEnabled(count > 0 && !m_watcher.isRunning());
+    const bool isRemote = !addresses().isEmpty();
+    m_read->setText(question == HostKeys     ? tr("Trust")
+                    : question != None       ? tr("Sign in")
+                    : isRemote || count == 0 ? tr("Import")
+                                             : tr("Import %n nodes", nullptr, count));
+    m_read->setEnabled((isRemote ? std::ranges::all_of(addresses(), isSshAddress) : count > 0) &&
+                       !m_watcher.isRunning() &&
+                       (question != SudoPassword || !m_password->text().isEmpty()));
+    m_homesText->setVisible(question == None); // a question takes their room
+    m_homes->setVisible(question == None);
+    m_skip->setVisible(question != None);
+    m_password->setVisible(question == SudoPassword);
 }
 
 void ReadClusterPopover::say(const QString &iconName, const QString &text)
@@ -169,6 +277,7 @@ void ReadClusterPopover::say(const QString &iconName, const QString &text)
     m_stateIcon->setVisible(!iconName.isEmpty());
     m_stateIcon->setIcon(iconName);
     m_state->setText(text);
+    grow();
     if (!iconName.isEmpty())
         announce(*m_state, text);
 }
@@ -177,7 +286,8 @@ QStringList draggedFolders(const QMimeData &data)
 {
     QStringList folders;
     for (const QUrl &url : data.urls()) {
-        if (url.isLocalFile() && QFileInfo(url.toLocalFile()).isDir())
+        if (url.isLocalFile() &&
+            (QFileInfo(url.toLocalFile()).isDir() || isSnapshotFile(url.toLocalFile())))
             folders.append(url.toLocalFile());
     }
     return folders;

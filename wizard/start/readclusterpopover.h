@@ -1,11 +1,12 @@
 #pragma once
 
-#include "import/importhomes.h"
+#include "rollout/remoteimport.h"
 #include "widgets/popover.h"
 
 #include <QFutureWatcher>
 
 class QLabel;
+class QLineEdit;
 class QMimeData;
 class QPushButton;
 
@@ -14,12 +15,14 @@ namespace das {
 class PathList;
 class StateIcon;
 
-/// "Read existing cluster": the homes of its nodes, which are read on a worker thread.
+/// "Import existing cluster": the address of a node, or the homes of all. A worker thread reads
+/// them.
 class ReadClusterPopover : public Popover {
     Q_OBJECT
 
 public:
     explicit ReadClusterPopover(QWidget *host);
+    ~ReadClusterPopover() override;
 
     /// Opens with the folders of last time, and these.
     void openWith(const QStringList &homes, QWidget *anchor);
@@ -35,21 +38,36 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
+    /// How far the worker came: to a cluster, to an error, or to a question of `remote`.
+    struct Reading {
+        RemoteImport remote;
+        std::optional<Result<ImportedCluster>> cluster;
+    };
+
+    QLayout *buildAddress();
     QLayout *buildFooter();
+    QStringList addresses() const;
     void startReading();
+    void continueWith(const RemoteImport &remote);
+    void showQuestion();
     void endReading();
     void stop();
     void refresh();
     void say(const QString &iconName, const QString &text);
 
+    QLineEdit *m_address = nullptr;
+    QLineEdit *m_password = nullptr;
+    QLabel *m_homesText = nullptr;
     PathList *m_homes;
     StateIcon *m_stateIcon = nullptr;
     QLabel *m_state = nullptr;
     QPushButton *m_read = nullptr;
-    QFutureWatcher<Result<ImportedCluster>> m_watcher;
+    QPushButton *m_skip = nullptr;
+    RemoteImport m_remote; ///< while it has a question
+    QFutureWatcher<Reading> m_watcher;
 };
 
-/// The folders of this machine that are dragged.
+/// The folders and snapshots of this computer that are dragged.
 QStringList draggedFolders(const QMimeData &data);
 
 } // namespace das

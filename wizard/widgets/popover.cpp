@@ -69,6 +69,17 @@ void Popover::openAt(QWidget *anchor, int width)
         stops.first()->setFocus(Qt::PopupFocusReason);
 }
 
+void Popover::grow()
+{
+    if (isHidden())
+        return;
+    m_content->layout()->invalidate();
+    layout()->invalidate();
+    const int room = parentWidget()->height();
+    const int tall = std::min(std::max(height(), layout()->totalHeightForWidth(width())), room);
+    setGeometry(x(), std::min(y(), room - tall), width(), tall);
+}
+
 void Popover::closeAndReturnFocus()
 {
     if (isHidden())

@@ -28,6 +28,8 @@ signals:
     void closed();
 
 protected:
+    /// Makes room for content that has become higher, within the host.
+    void grow();
     /// Enter, but on a button, which it presses.
     virtual void accept() {}
     bool focusNextPrevChild(bool next) override;

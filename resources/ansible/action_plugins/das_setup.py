@@ -5,6 +5,7 @@ from __future__ import absolute_import, division, print_function
 
 __metaclass__ = type
 
+import base64
 import os
 
 from ansible.plugins.action.normal import ActionModule as NormalAction
@@ -20,7 +21,11 @@ class ActionModule(NormalAction):
             arguments['pack_megabytes'] = 3 * (os.path.getsize(os.path.expanduser(arguments['pack'])) // 1048576)
         if arguments['do'] == 'place' and arguments['pack'] and not self._task.check_mode:
             arguments['pack'] = self.send(arguments['pack'])
-        return super(ActionModule, self).run(tmp, task_vars)
+        result = super(ActionModule, self).run(tmp, task_vars)
+        if arguments['do'] == 'snapshot' and 'snapshot' in result:
+            with os.fdopen(os.open(arguments['save_as'], os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), 'wb') as target:
+                target.write(base64.b64decode(result.pop('snapshot')))
+        return result
 
     def send(self, pack):
         """Its path on the host, until the task ends. `copy` would call two more modules, and hash it on both sides."""

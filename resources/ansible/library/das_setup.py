@@ -15,11 +15,12 @@ description:
   - C(start) starts the server. C(change) stops it, changes its files and starts it; C(unchange) gives it its old files back.
   - C(restore) takes the last deployment back under a server that runs on. C(may_leave) fails where C(leave) could not do so, which
     stops the server too. C(part) takes a node out of the cluster. C(runs) only says whether the server runs.
+  - C(snapshot) copies the configuration of the node to this computer, unless the installation folder is missing.
   - What stops or starts a server goes on whatever becomes of the connection. With the same C(id) it is not done again.
 options:
   do:
     type: str
-    choices: [survey, look, place, undo, start, change, unchange, restore, may_leave, leave, part, runs]
+    choices: [survey, look, place, undo, start, change, unchange, restore, may_leave, leave, part, runs, snapshot]
     required: true
   home:
     description: The installation folder.
@@ -140,6 +141,16 @@ options:
   diff_text:
     description: What the bundle changes, passwords masked; shown with C(--diff).
     type: str
+  script:
+    description: The text of snapshot.sh.
+    type: str
+  with_secrets:
+    description: The snapshot contains passwords, keystores and jars.
+    type: bool
+    default: false
+  save_as:
+    description: The file on this computer that gets the snapshot.
+    type: str
 """
 
 import os
@@ -165,7 +176,7 @@ def main():
             goal=dict(type='str', default='WSO2 Carbon started in'), timeout=dict(type='int', default=600),
             known_id=text, id_files=dict(type='list', elements='str', default=[]), java_home=text,
             java_versions=dict(type='list', elements='str', default=[]), service=text, cluster=text, hosts_file=text,
-            hosts_lines=dict(type='list', elements='str', default=[]), diff_text=text,
+            hosts_lines=dict(type='list', elements='str', default=[]), diff_text=text, script=text, with_secrets=flag, save_as=text,
         ),
         supports_check_mode=True)
     module.umask = os.umask(0o077)  # what the server writes is as open as ever

@@ -14,10 +14,12 @@ import subprocess
 import zipfile
 
 from ansible.module_utils.common.text.converters import to_bytes, to_text
-from ansible.module_utils.das_setup_changes import changes, changes_back
+from ansible.module_utils.das_setup_changes import back_to_stock, changes, changes_back
 from ansible.module_utils.das_setup_memory import writes_since
 
 PLACEHOLDER = b'@das-setup:'
+# Where the files are in a bundle that was made from a snapshot, until they have the node's secrets.
+UNFILLED = 'das-setup/files/'
 
 
 class Refused(Exception):
@@ -35,11 +37,18 @@ class Bundle(object):
         self.is_back = module.params['is_back']
         self.folder = folder or os.path.join(module.tmpdir, 'bundle')
         self.paths = unpacked(io.BytesIO(base64.b64decode(module.params['bundle'])), self.folder)
+        self.is_from_snapshot = self.is_unfilled = UNFILLED + 'das-setup/apply.sh' in self.paths
         if not self.is_back and module.params['has_passwords']:
             fill(self.folder, self.paths, passwords_of(module))
 
     def run(self, script, *options):
         """The exit code of one of its scripts, and what it complained of."""
+        if script == 'apply.sh' and self.is_unfilled:
+            self.is_unfilled = False
+            code, said = self.run(script, '--into', self.folder)
+            if code != 0:
+                raise Refused(said)
+            self.paths = [path.replace(UNFILLED, '', 1) for path in self.paths]
         path = os.path.join(self.folder, 'das-setup', script)
         process = subprocess.Popen(['sh', path] + list(options) + [self.home], stdin=subprocess.PIPE,
                                    stdout=subprocess.PIPE, stderr=subprocess.PIPE)
@@ -59,7 +68,9 @@ class Bundle(object):
     def changes(self, memory):
         """What it would change, or what the way back would."""
         if not self.is_back:
-            return changes(self.home, self.folder, self.paths) if self.waits('apply.sh') else []
+            if not self.waits('apply.sh'):
+                return []
+            return changes(self.home, self.folder, self.paths) + ([] if self.is_from_snapshot else back_to_stock(self.home, self.paths))
         writes = writes_since(self.home, memory)
         return changes_back(self.home, writes) if writes and self.waits('rollback.sh') else []
 
@@ -130,6 +141,7 @@ def fill(folder, names, passwords):
         path = os.path.join(folder, name)
         with open(path, 'rb') as source:
             data = source.read()
+        name = name.replace(UNFILLED, '', 1)
         if name.startswith('das-setup/') or PLACEHOLDER not in data:
             continue
         data = filled(data, passwords)
@@ -139,7 +151,7 @@ def fill(folder, names, passwords):
         with open(path, 'wb') as target:
             target.write(data)
         hashes[b'@das-setup:sha256:%s@' % to_bytes(name)] = to_bytes(hashlib.sha256(data).hexdigest())
-    for name in ('das-setup/apply.sh', 'das-setup/manifest.json'):
+    for name in set(names) & set(['das-setup/apply.sh', UNFILLED + 'das-setup/apply.sh', 'das-setup/manifest.json']):
         path = os.path.join(folder, name)
         with open(path, 'rb') as source:
             data = source.read()

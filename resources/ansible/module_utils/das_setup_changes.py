@@ -72,8 +72,7 @@ def changes(home, folder, paths):
         if not path.startswith('das-setup/') and old != new:
             found.append(dict(path=path, names=names(path, old, new), restarts=needs_start(path, old, new),
                               parts=parts_cluster(path, old, new)))
-    with as_owner(home):
-        return found + [dict(path=path, names=[], restarts=True, parts=False) for path in back_to_stock(home, paths)]
+    return found
 
 
 def changes_back(home, writes):
@@ -96,14 +95,15 @@ def changes_back(home, writes):
 
 
 def back_to_stock(home, paths):
-    """What earlier writes changed and this bundle does not, as apply.sh has it."""
+    """The same of what earlier writes changed and this bundle does not, as apply.sh has it."""
     stock, left = {}, {}
-    for write in standing_writes(home):
-        with open(os.path.join(home, 'das-setup-backup', write, 'list')) as source:
-            for line in source:
-                before, after, path = line.rstrip('\n').split(' ', 2)
-                if before != left.get(path):
-                    stock[path] = before
-                left[path] = after
-    return [path for path, before in sorted(stock.items()) if path not in paths and before != '-'
-            and hashlib.sha256(read(os.path.join(home, path)) or b'').hexdigest() != before]
+    with as_owner(home):
+        for write in standing_writes(home):
+            with open(os.path.join(home, 'das-setup-backup', write, 'list')) as source:
+                for line in source:
+                    before, after, path = line.rstrip('\n').split(' ', 2)
+                    if before != left.get(path):
+                        stock[path] = before
+                    left[path] = after
+        return [dict(path=path, names=[], restarts=True, parts=False) for path, before in sorted(stock.items())
+                if path not in paths and before != '-' and hashlib.sha256(read(os.path.join(home, path)) or b'').hexdigest() != before]

@@ -5,9 +5,12 @@ from __future__ import absolute_import, division, print_function
 
 __metaclass__ = type
 
+import base64
 import os
 import pwd
+import subprocess
 
+from ansible.module_utils.common.text.converters import to_bytes, to_text
 from ansible.module_utils.das_setup_account import as_owner
 from ansible.module_utils.das_setup_bundle import Bundle, Refused
 from ansible.module_utils.das_setup_check import check, check_java, java_home_of, quote
@@ -30,12 +33,29 @@ def runs(module):
     return dict(changed=False, runs=is_running(module))
 
 
+def snapshot(module):
+    if is_missing(module.params['home']):
+        return dict(changed=False)
+    Job(module)  # one that lost its connection may still be at work
+    words = ['snapshot.sh'] + ['--with-secrets'] * module.params['with_secrets'] + [module.params['home']]
+    process = subprocess.Popen(['sh', '-c', to_bytes(module.params['script'])] + words, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+    out, err = process.communicate()
+    if process.returncode != 0:
+        raise Refused(to_text(err).strip())
+    return dict(changed=False, snapshot=to_text(base64.b64encode(out)))
+
+
 def is_service_made(module, bundle):
     if not module.params['service'] or os.geteuid() != 0 or not os.path.isdir('/run/systemd/system'):
         return True
     if module.params['java_home']:
         os.environ['JAVA_HOME'] = module.params['java_home']
     return bundle.run('service.sh', '--check')[0] != 1
+
+
+def asks_for_snapshot(objection):
+    """As apply.sh does where files were edited."""
+    return 'snapshot.sh' in objection
 
 
 def survey(module):
@@ -53,11 +73,15 @@ def survey(module):
             found['prepared'] = name_hosts(module, module.params['hosts_lines']) is None and is_service_made(module, bundle)
         except Refused as refused:  # the program says it of all nodes
             found['objection'] = str(refused)
-    elif is_missing(home) and not module.params['is_back']:
+    elif not module.params['is_back']:
         try:
-            found['ready'] = look(module)['missing']
-        except Refused:
-            pass  # look says why, when its turn comes
+            if is_missing(home):
+                found['ready'] = look(module)['missing']
+            else:
+                Bundle(module).waits('apply.sh')
+        except Refused as refused:  # look says why, when its turn comes
+            found['objection'] = str(refused)
+    found['edited'] = asks_for_snapshot(found['objection'])
     return dict(changed=False, survey=found)
 
 
@@ -80,6 +104,15 @@ def check_home(module):
         raise Refused('%s: %d MB are free, %d are needed (das_free_megabytes)' % (home, free, module.params['free_megabytes']))
 
 
+def changes_for_look(module, bundle):
+    try:
+        return bundle.changes({}) if module.params['has_passwords'] else []
+    except Refused as refused:
+        if module.params['only_looks'] and asks_for_snapshot(str(refused)):
+            return []  # a deployment takes one
+        raise
+
+
 def look(module):
     home = module.params['home']
     bundle = Bundle(module)
@@ -90,7 +123,7 @@ def look(module):
             raise Refused('%s is missing: unpack the product pack there, or give the path of its zip' % home)
     else:
         check_home(module)
-        files = bundle.changes({}) if module.params['has_passwords'] else []
+        files = changes_for_look(module, bundle)
         if not module.params['only_looks'] and any(one['restarts'] for one in files) and is_running(module):
             raise Refused('the server runs: stop it before its files are changed')
     java_home = java_home_of(module)
@@ -297,4 +330,4 @@ def part(module):
 
 
 STEPS = dict(survey=survey, look=look, place=place, undo=undo_place, start=start, change=change, unchange=unchange,
-             restore=restore, may_leave=may_leave, leave=leave, part=part, runs=runs)
+             restore=restore, may_leave=may_leave, leave=leave, part=part, runs=runs, snapshot=snapshot)

@@ -17,7 +17,7 @@
              why="The Subversion repository of the artifacts"/>
         <uncomment id="sync.user" at="/Server/DeploymentSynchronizer/SvnUser" value="${svn.user}" when="sync.isSvn"
              why="The Subversion user"/>
-        <uncomment id="sync.password" at="/Server/DeploymentSynchronizer/SvnPassword" value="${svn.password}" when="sync.isSvn"
+        <uncomment id="sync.password" at="/Server/DeploymentSynchronizer/SvnPassword" value="${svn.password}" when="sync.isSvn svn.hasPassword"
              secret="true" why="The Subversion password"/>
         <uncomment id="sync.appendTenantId" at="/Server/DeploymentSynchronizer/SvnUrlAppendTenantId"
              value="${svn.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"/>

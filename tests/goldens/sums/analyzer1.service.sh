@@ -1,6 +1,6 @@
-df2bb7dd752009f81086e3614ad74742236c6345bbe2861c8fec2d772383213d  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
-df2bb7dd752009f81086e3614ad74742236c6345bbe2861c8fec2d772383213d  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-3cf48e54a79066ee9ae876339d2a1b1c056a5564fe5ef327478368bb580fc1e9  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-2ba4a7425e92c924f07b6e093d42e10df3a121e5fb3a92ea4d6d10289b4b46cf  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
-3cf48e54a79066ee9ae876339d2a1b1c056a5564fe5ef327478368bb580fc1e9  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-7cb63cbe5a63c3ae1301e2f66ec0994ccdd2bc3446f5bd9a9f1f89114c88f78f  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+62e2c00b5984e82f33428229a43b0945dc47107bd14f252f368c19c2bd5a5474  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
+62e2c00b5984e82f33428229a43b0945dc47107bd14f252f368c19c2bd5a5474  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+45bd207f19321d1c08eb51cb7bb9f6aabe0a25cd9dd3db85b061cd40c0a5e4e4  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+7e86a997a937d147f1b41e93583c0236cd214b4ce7faef75c3b4fdbb8ac50d59  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
+45bd207f19321d1c08eb51cb7bb9f6aabe0a25cd9dd3db85b061cd40c0a5e4e4  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+05e1cb1c70445f6c0e81713894d93fd74a51479897c025c40c290c72c48fbf05  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh

@@ -1,6 +1,6 @@
-33fd6e8df083a8b382bc6ebdd14c5879a1f8f87feed2f7f897a620d4565a3da0  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
-33fd6e8df083a8b382bc6ebdd14c5879a1f8f87feed2f7f897a620d4565a3da0  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-7dbf182ca2027e3397d0632d99539ce7e2fd881971ef37552ae0fa619c537398  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-2dda009fccb89b51289d01fa7fbd4f8e837db563d0c894a009c4911a72e534a0  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
-7dbf182ca2027e3397d0632d99539ce7e2fd881971ef37552ae0fa619c537398  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-530cea343f2029a35c090f34652e2309a1186cd2ca74343d51935275da5c886f  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+2db0d2a5d9183a4caf90bd319045d551854c0f383c3dc58556976d4dbf700dfc  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
+2db0d2a5d9183a4caf90bd319045d551854c0f383c3dc58556976d4dbf700dfc  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+6259164f65f45791025059910dc601a6634240bfe64e08e16e566ac32767bfa2  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+4cf27124c43e3de0f78ba4ac965bf4ce91440b39a1fe62e7b4e50576e31bbfc5  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
+6259164f65f45791025059910dc601a6634240bfe64e08e16e566ac32767bfa2  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+3fd0d8192c2a9530c91b1455549814357cc3cb76d5133eb394b330cec3b312f8  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh

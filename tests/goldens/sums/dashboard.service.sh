@@ -1,6 +1,6 @@
-7fcf14c7ad7066799a3a3a65f3de072eb5ba6070b77c9b86f6d9807a3bc6dfde  sample/fully-distributed/rollout/bundles/dashboard.service.sh
-ba7184730c287e4f714cb72568fe956f6e840bb80e390b6fb855e67629817211  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
-dea13be4f061a59a3bd9d6f95725d582a23ac1b9090a3403f1c554c1c586d265  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-5db7e427e7f934d9612101c3f888e2be0f54194bb91b793660f46a4459824408  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
-dea13be4f061a59a3bd9d6f95725d582a23ac1b9090a3403f1c554c1c586d265  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-f8bf141ce8c1f83ce13b64c97576cdfd7a35c8d4d007ab38ee026eb8c0d8556f  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh
+f3cce9828c48e30a25cf2c4ee9f88d56a45b92858af287f1bbcd75d5a0e85895  sample/fully-distributed/rollout/bundles/dashboard.service.sh
+427c4d79ca6991f666e19cc1ef0ff9a00e1f69381f16ef1e1fe1a75ea05516a6  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
+66a8fe1fe087cd261a1b214adbd6c9245453e3c909ae16d992c09390be35dc4c  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+d35aa3167ea6b5421729775a3f8cfd41093438057b456ed416a1b8113a1c40e7  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
+66a8fe1fe087cd261a1b214adbd6c9245453e3c909ae16d992c09390be35dc4c  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+1868f006a813b287aa4ea7d37ed788d5603fd65077871a13400ac5c04f161ba6  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh

@@ -1,6 +1,6 @@
-6c73136f26f4cb6878fb5b511a3f9eb78da81487e0b424d8e0c98662ca0bc8ee  sample/fully-distributed/rollout/bundles/indexer1.service.sh
-6c73136f26f4cb6878fb5b511a3f9eb78da81487e0b424d8e0c98662ca0bc8ee  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
-2fa323f367d23d14dea9f7ecb38ef80bb0d6192940588860872ba3775fe744e2  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-05de7863d55f8c95858ca2462bdd2108178cfd195696f946cdec4602027d6a9f  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
-2fa323f367d23d14dea9f7ecb38ef80bb0d6192940588860872ba3775fe744e2  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-b355439b4e078df04c6da60bd051b42ee630e55cf5db7f139eb1e7a4461bfb85  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh
+ddbbf03cda42fd75a4d7699887f316d5b27c1776ff3dd154d728d1d311a39b58  sample/fully-distributed/rollout/bundles/indexer1.service.sh
+ddbbf03cda42fd75a4d7699887f316d5b27c1776ff3dd154d728d1d311a39b58  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
+185fa009e3d095b02de9fa6e45d8333d499db0eac4cddb81845971b97539de7d  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
+a684a63da0b2cd5602a693e10ebb3f15dc94ce564d2a88077cd212542740cca9  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
+185fa009e3d095b02de9fa6e45d8333d499db0eac4cddb81845971b97539de7d  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
+bdae1d26be9b2c8378ccf5cbfe638853d36dd33bcb2e0403dfa5b6fb20a92833  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh

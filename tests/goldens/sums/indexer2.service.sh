@@ -1,6 +1,6 @@
-9c657af9c8a5f9d95d150cd4be64d84c70fe461d637e37de88d9695a353f1721  sample/fully-distributed/rollout/bundles/indexer2.service.sh
-9c657af9c8a5f9d95d150cd4be64d84c70fe461d637e37de88d9695a353f1721  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
-86af4f1f629633e89de15a9ec8f099899cfc0a709c9b93f8643e7721703243aa  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-758abcc9c4324d4d0c6cff9f000b92f45ee3f62f0cb957c39174ccfd78c97ec1  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
-86af4f1f629633e89de15a9ec8f099899cfc0a709c9b93f8643e7721703243aa  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-507c6b0d3a3b8f5b24f95170a16101643e3e13026dab8ac6bef9c1f4102c78ae  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh
+0270c955adce6fce00ea3beaedfe1170d9d265af504709ff070d5075623c9c36  sample/fully-distributed/rollout/bundles/indexer2.service.sh
+0270c955adce6fce00ea3beaedfe1170d9d265af504709ff070d5075623c9c36  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
+c5d7b8f7403f334a2b78069845037d1ed5c95e438501ac582397b5d507f7adc8  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+1bb674333afb88e0cbfa91e0a67ec1f43759b9424305a4b5a058332f7db07278  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
+c5d7b8f7403f334a2b78069845037d1ed5c95e438501ac582397b5d507f7adc8  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+a156cbaa7bdc5278385072b8375a837b09cf6b74dcd3d1bb22a77f7f4b60d02b  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh

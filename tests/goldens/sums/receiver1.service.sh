@@ -1,6 +1,6 @@
-56597ee67f1812906afea23124e4fef03e2e3fb6c577fc3be0b10004e541ac70  sample/fully-distributed/rollout/bundles/receiver1.service.sh
-56597ee67f1812906afea23124e4fef03e2e3fb6c577fc3be0b10004e541ac70  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
-5c639cafc337a633560ce89353bca420338ee52811cbfdde52496b3fe05c0c63  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-b7b59e3fecb1ca55c4bb921b93e26f89069b6c7bab65c4a455375665425339cf  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
-5c639cafc337a633560ce89353bca420338ee52811cbfdde52496b3fe05c0c63  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-37f9d53fc8699c3bb8adf99682e2b8400dc5283dbe23ac4925fd21764045e60b  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh
+f91402c02810abdaf3384a3691d99c5c69d54c8c72f62b18f673d4453ed509d3  sample/fully-distributed/rollout/bundles/receiver1.service.sh
+f91402c02810abdaf3384a3691d99c5c69d54c8c72f62b18f673d4453ed509d3  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
+430ec88c3f8ac634b39190be0b3a8bb2cf978c221ce46ef9e17602b818e7b14b  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
+0a2e6f673d219d9f6909a4b344637a2c454959e803bf385b5b86e2f9102460cc  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
+430ec88c3f8ac634b39190be0b3a8bb2cf978c221ce46ef9e17602b818e7b14b  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
+f6f81e2507588e973f379b69ba3b1feaa4abb6feac240321c44780cdd4e83fd3  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh

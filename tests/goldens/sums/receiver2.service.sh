@@ -1,6 +1,6 @@
-b88b78684911daee5837c2b0ecb63547e129e4c3ef1d59fde4eb49759cca63ac  sample/fully-distributed/rollout/bundles/receiver2.service.sh
-b88b78684911daee5837c2b0ecb63547e129e4c3ef1d59fde4eb49759cca63ac  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
-64991825f7feb9e5f5bb44552f5707ef1b27ec1bec43c2f6ad34ae8eb9d5774f  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-3b02f4172a1a3a380fe57b31684124abd0f4edcee70032769137ae5cda3cc03b  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
-64991825f7feb9e5f5bb44552f5707ef1b27ec1bec43c2f6ad34ae8eb9d5774f  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-1ea6a4379e7710241cfd56e29ad5dd91c0aed795c60bea79b91fa1db85981273  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh
+74e767d49ac8f0c91f7d88c8904d2aa14f33bbcf372cb5fad309749eea5e05a8  sample/fully-distributed/rollout/bundles/receiver2.service.sh
+74e767d49ac8f0c91f7d88c8904d2aa14f33bbcf372cb5fad309749eea5e05a8  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
+9d8105f6d16cc32f57cdc04fe3c834d9c2c5de186a7c39169014d74583c01ba7  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
+304094815fc8d315421b3daca55c2062b3fbf81e52f7c20a5f8ca9cbe8d504e3  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
+9d8105f6d16cc32f57cdc04fe3c834d9c2c5de186a7c39169014d74583c01ba7  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
+90456d4abd8b34469e88ff362a1a324a956010be73db79c10250e569273eb564  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh

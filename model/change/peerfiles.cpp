@@ -1,0 +1,168 @@
+#include "change/peerfiles.h"
+
+#include "change/computechanges.h"
+#include "document/secretvalues.h"
+#include "pack/snapshot.h"
+#include "support/fileio.h"
+#include "support/text.h"
+
+#include <QDir>
+#include <QDirIterator>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// A pack with the files of a peer laid over it.
+class PeerView final : public PackSource {
+public:
+    PeerView(const Snapshot &peer, const PackSource &stock) : m_peer(peer), m_stock(stock) {}
+
+    Result<std::optional<PackFile>> read(const QString &path) const override
+    {
+        return ownerOf(path).read(path);
+    }
+    QStringList fileNames(const QString &folder) const override
+    {
+        QStringList names = m_stock.fileNames(folder) + m_peer.fileNames(folder);
+        names.removeDuplicates();
+        return names;
+    }
+    QString describe(const QString &path) const override { return ownerOf(path).describe(path); }
+
+private:
+    const PackSource &ownerOf(const QString &path) const
+    {
+        return m_peer.files.contains(path) ? m_peer : m_stock;
+    }
+
+    const Snapshot &m_peer;
+    const PackSource &m_stock;
+};
+
+/// What snapshot.sh --with-secrets would print of a home on this computer.
+Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &home)
+{
+    const Result<std::unique_ptr<PackSource>> pack = openPack(home);
+    if (!pack)
+        return tl::unexpected(pack.error());
+    const QDir root((*pack)->describe({}));
+    QStringList paths{profile.launcher};
+    for (const QString &folder : peerPaths(profile)) {
+        QDirIterator files(root.filePath(folder), QDir::Files, QDirIterator::Subdirectories);
+        while (files.hasNext())
+            paths.append(root.relativeFilePath(files.next()));
+    }
+    Snapshot snapshot;
+    snapshot.host = u"localhost"_s;
+    snapshot.home = root.path();
+    snapshot.hasSecrets = true;
+    for (const QString &path : std::as_const(paths)) {
+        const Result<std::optional<PackFile>> file = (*pack)->read(path);
+        if (!file)
+            return tl::unexpected(file.error());
+        if (*file)
+            snapshot.files.insert(path, (*file)->bytes);
+    }
+    return snapshot;
+}
+
+/// What a server writes for itself (facts: files, own files of a node).
+bool isOfServerItself(const ProductProfile &profile, const QString &path)
+{
+    return profile.traits.nodeIdFiles.contains(path) ||
+           path.endsWith("/local-shard-allocation-config.conf"_L1) ||
+           path.contains("/patch0000/"_L1);
+}
+
+Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer,
+                             const NodePlan &node)
+{
+    if (peer.snapshot.isEmpty() && !QFileInfo(peer.home).isDir())
+        return fail(Text::tr("%1 takes the settings of %2, whose files are not on this computer; "
+                             "deploy over SSH, or enter a snapshot of %2")
+                        .arg(node.id, peer.id));
+    Result<Snapshot> files = peer.snapshot.isEmpty() ? snapshotOfFolder(profile, peer.home)
+                                                     : openSnapshot(peer.snapshot);
+    for (const QString &path : files ? files->files.keys() : QStringList()) {
+        // A launcher may carry the flags of its roles (facts: launcher, flags).
+        if (isOfServerItself(profile, path) || files->files.value(path).isEmpty() ||
+            (path == profile.launcher && peer.roles != node.roles))
+            files->files.remove(path);
+    }
+    return files;
+}
+
+/// Adds a file of the peer to `changes`, as a change of the stock file.
+Result<> takeOver(const QString &path, const QByteArray &bytes, const PackSource &stock,
+                  const QString &peer, NodeChanges &changes)
+{
+    const Result<std::optional<PackFile>> present = stock.read(path);
+    if (!present)
+        return tl::unexpected(present.error());
+    const PackFile before = present->value_or(PackFile());
+    if (before.bytes == bytes)
+        return {};
+    auto file = std::ranges::find(changes.files, path, &FileChange::path);
+    if (file == changes.files.end())
+        file = changes.files.insert(file, {path, {}, bytes, before.mode, false, false, {}});
+    file->before = before.bytes;
+    file->isNew = !present->has_value();
+    file->isBinary = bytes.contains('\0');
+    const bool isPrivate =
+        path.contains("/security/"_L1) || (!file->isBinary && !secretsIn(file->after).isEmpty());
+    file->mode = isPrivate ? before.mode & 0700 : before.mode & (file->mode | 0111);
+    file->changes.prepend(
+        {u"node.like"_s, 0, {}, path.section(u'/', -1), Text::tr("As on %1").arg(peer), false});
+    if (file->after == file->before)
+        changes.files.erase(file);
+    return {};
+}
+
+} // namespace
+
+QStringList peerPaths(const ProductProfile &profile)
+{
+    const QString server = profile.analyticsFolder();
+    return {profile.configuration,
+            (server.isEmpty() ? server : server + u'/') + u"repository/resources/security"_s,
+            profile.driverFolder,
+            profile.bundleFolder,
+            QDir::cleanPath(profile.bundleFolder + u"/../patches"_s),
+            profile.launcher};
+}
+
+Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const NodePlan &node, const Secrets &secrets,
+                                    const PackSource &stock)
+{
+    const NodePlan *peer = plan.node(node.like);
+    if (peer == nullptr)
+        return fail(Text::tr("node \"%1\" is not in the plan").arg(node.like));
+    const Result<Snapshot> files = filesOfPeer(profile, *peer, node);
+    if (!files)
+        return tl::unexpected(files.error());
+    NodePlan itself = node;
+    itself.like.clear();
+    Result<NodeChanges> changes =
+        computeChanges(profile, plan, itself, secrets, PeerView(*files, stock));
+    if (!changes)
+        return changes;
+    for (const auto &[path, bytes] : files->files.asKeyValueRange()) {
+        if (const Result<> taken = takeOver(path, bytes, stock, peer->id, *changes); !taken)
+            return tl::unexpected(taken.error());
+    }
+    if (peer->roles != node.roles)
+        changes->notes.append(Text::tr("%1 is not copied, because %2 has other roles")
+                                  .arg(profile.launcher, peer->id));
+    if (!files->hasSecrets)
+        changes->objection =
+            Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "
+                     "snapshot with snapshot.sh --with-secrets")
+                .arg(node.id, peer->id);
+    return changes;
+}
+
+} // namespace das

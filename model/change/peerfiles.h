@@ -1,0 +1,20 @@
+#pragma once
+
+#include "change/nodechanges.h"
+#include "pack/packsource.h"
+#include "plan/secrets.h"
+#include "profile/productprofile.h"
+
+namespace das {
+
+/// The folders and files of a home that a new node takes from a peer: configuration, keystores,
+/// jars, patches and the launcher (facts: files, own files of a node).
+QStringList peerPaths(const ProductProfile &profile);
+
+/// What the stock files of a node become that is `like` another: those of that peer, with the
+/// edits of the plan. The peer is read from its snapshot or its home, whose paths are absolute.
+Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                    const NodePlan &node, const Secrets &secrets,
+                                    const PackSource &stock);
+
+} // namespace das

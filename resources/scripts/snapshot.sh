@@ -1,0 +1,106 @@
+# Prints a snapshot for DAS Setup: the configuration of a node, without its passwords. It changes nothing.
+# With --with-secrets: all that a new node needs to be like this one, with passwords, keystores and jars.
+# Exit codes: 0 done, 2 refused, 4 permission denied, 5 no server found.
+usage='[--with-secrets] [DAS_HOME] > NODE.snapshot    (without DAS_HOME: of the servers that run)'
+
+secrets=kept
+if [ "${1:-}" = --with-secrets ]; then
+    secrets=sent
+    shift
+fi
+
+# Prints "PROCESS FOLDER" for each Carbon server that runs.
+servers() {
+    grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline | while read -r file; do
+        folder=$({ tr '\0' '\n' <"$file"; } 2>/dev/null | sed -n 's/^-Dcarbon\.home=\(\/.*\)/\1/p' | tail -n 1)
+        file=${file%/cmdline}
+        [ -z "$folder" ] || printf '%s %s\n' "${file##*/}" "${folder%/wso2/analytics}"
+    done
+}
+
+deny() {
+    complain "$(id -un) may not read $1: run this as its owner, or with sudo"
+    exit 4
+}
+
+# Makes $1 the home; fails if no analytics server is there.
+enter() {
+    home=$1
+    become=
+    folder=$1
+    until [ -e "$folder" ]; do
+        folder=$(dirname -- "$folder")
+    done
+    [ -x "$folder" ] || deny "$folder"
+    [ -d "$home" ] || return 1
+    [ "$(id -u)" != 0 ] || find_owner
+    for folder in $configurations; do
+        for part in "${folder%%/*}" "${folder%/*}" "$folder" "$folder/analytics" "$folder/datasources"; do
+            as_owner test ! -d "$home/$part" -o -x "$home/$part" || deny "$home/$part"
+        done
+        ! as_owner test -f "$home/$folder/analytics/analytics-config.xml" || return 0
+    done
+    return 1
+}
+
+# Prints the files of the home that fit these patterns, and those in such folders.
+paths() {
+    # shellcheck disable=SC2016 # for the other shell
+    as_owner sh -c 'cd -- "$0" && for one in $1; do [ ! -e "$one" ] || find -H "$one" -type f -o -type l; done' "$home" "$1" | sort -u
+}
+
+send() { # PATH
+    as_owner test -f "$home/$1" || return 0
+    as_owner test -r "$home/$1" || deny "$home/$1"
+    if [ "$secrets" = sent ]; then
+        size=$(as_owner wc -c "$home/$1")
+        printf 'file %s %s\n' "${size%% *}" "$1"
+        as_owner cat -- "$home/$1" && echo
+    elif [ "$(as_owner cat -- "$home/$1" | tr -d -c '\0' | wc -c)" -eq 0 ]; then # only text can be searched
+        text=$(with_secrets hide "$1" && echo .) || refuse "$home/$1: awk failed"
+        printf 'file %s %s\n%s\n' "$(($(printf '%s' "$text" | wc -c) - 1))" "$1" "${text%.}"
+    fi
+}
+
+print_snapshot() {
+    printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
+    servers | while read -r process folder; do
+        # shellcheck disable=SC3013 # every shell of today has it
+        [ "$folder" -ef "$home" ] || continue
+        tr '\0' '\n' <"/proc/$process/cmdline" | grep -E -x -e '-Ddisable[A-Za-z]+=(true|false)' | sed 's/^/option /'
+        echo "running yes"
+    done
+    paths "$listed" | sed 's/^/name /'
+    [ "$secrets" = kept ] || files="$files $folders"
+    paths "$files" | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
+        send "$path" </dev/null || exit
+    done || exit
+    echo end
+}
+
+case $#${1:-} in
+0) homes=$(servers | cut -d ' ' -f 2- | sort -u) ;;
+1-* | [2-9]*) refuse "Usage: sh $0 $usage" ;;
+1/*) homes=${1%/} ;;
+*) homes=$PWD/${1%/} ;;
+esac
+found=0
+while IFS= read -r one; do
+    if [ -n "$one" ] && enter "$one"; then
+        print_snapshot </dev/null
+        found=1
+    fi
+done <<HOMES
+$homes
+HOMES
+if [ "$found" = 1 ]; then
+    exit 0
+elif [ -n "$usual_home" ] && enter "$usual_home"; then
+    print_snapshot </dev/null
+elif [ $# = 0 ]; then
+    complain "no analytics server is running: enter its installation folder"
+    exit 5
+else
+    complain "$1 does not contain an analytics server: enter the folder that contains bin"
+    exit 5
+fi

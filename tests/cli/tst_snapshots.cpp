@@ -1,0 +1,405 @@
+#include "cli/cli.h"
+#include "document/secretvalues.h"
+#include "pack/snapshot.h"
+#include "plan/planjson.h"
+#include "profile/profilecatalog.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/resultmacros.h"
+#include "support/samplehomes.h"
+#include "support/standinpack.h"
+#include "support/stock.h"
+#include "support/treesnapshot.h"
+
+#include <QProcess>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+using test::CliRun;
+using test::runVerb;
+
+namespace {
+
+const QString kConf = u"/repository/conf/"_s;
+const QString kKeystore = u"/repository/resources/security/own.jks"_s;
+
+void put(const QString &path, const QByteArray &bytes)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    QVERIFY_OK(writeFile(path, bytes, kPublicFile));
+}
+
+void append(const QString &path, const QByteArray &bytes)
+{
+    put(path, readFile(path).value_or(QByteArray()) + bytes);
+}
+
+CliRun shell(const QStringList &arguments, const QString &path = {})
+{
+    QProcess process;
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (!path.isEmpty())
+        environment.insert(u"PATH"_s, path + u':' + environment.value(u"PATH"_s));
+    process.setProcessEnvironment(environment);
+    process.start(u"/bin/sh"_s, arguments);
+    process.waitForFinished(-1);
+    return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
+}
+
+} // namespace
+
+/// The seven nodes of the sample as somebody else set them up: with more than a plan knows, and
+/// without a backup of ours.
+class TestSnapshots : public QObject {
+    Q_OBJECT
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+    ClusterPlan m_plan;
+
+    QString path(const QString &name) const { return m_folder->filePath(name); }
+    QString home(const QString &node) const { return path(u"homes/"_s + node); }
+    QString planFile() const { return path(u"found.dasplan"_s); }
+    void save() const { put(planFile(), planToJson(m_plan)); }
+
+    void takeSnapshot(const QString &node, const QStringList &options = {}) const
+    {
+        const CliRun run = shell(QStringList{path(u"snapshot.sh"_s)} + options << home(node));
+        QVERIFY2(run.exitCode == 0, run.err.constData());
+        put(path(node + kSnapshotSuffix), run.out);
+    }
+
+    void setUpByHand()
+    {
+        m_plan = test::samplePlanWithHomes(m_folder->path());
+        m_plan.spark.symbolicLink = path(u"link"_s);
+        save();
+        QCOMPARE(runVerb({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
+            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
+            const QByteArray own = "Own-Secret-of-" + node.id.toUtf8();
+            for (const QString &file :
+                 {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s})
+                append(node.home + kConf + file, "<!-- <password>" + own + "</password> -->");
+            put(node.home + kKeystore, QByteArray("key\0store", 9));
+        }
+    }
+
+    void import()
+    {
+        QStringList call{u"import"_s, u"--out"_s, planFile()};
+        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
+            takeSnapshot(node.id);
+            call.append(path(node.id + kSnapshotSuffix));
+        }
+        const CliRun run = runVerb(call);
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        m_plan = planFromJson(readFile(planFile()).value(), planFile()).value();
+        m_plan.spark.symbolicLink = path(u"link"_s);
+    }
+
+    /// Saves the plan, and unzips that node's bundle in a folder of its name.
+    void bundle(const QString &node) const
+    {
+        save();
+        const CliRun run = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        QDir(path(node)).removeRecursively();
+        QCOMPARE(QProcess::execute(
+                     u"unzip"_s, {u"-q"_s, path(u"zips/%1.zip"_s.arg(node)), u"-d"_s, path(node)}),
+                 0);
+    }
+
+    CliRun applyBundle(const QString &node) const
+    {
+        return shell({path(node + u"/das-setup/apply.sh"_s), home(node)});
+    }
+
+    void addNodeLike(const QString &peer)
+    {
+        NodePlan node = *m_plan.node(peer);
+        node.id = node.database = u"indexer3"_s;
+        node.ip = u"192.0.2.99"_s;
+        node.hostName = node.managementHostName = u"indexer3.example.com"_s;
+        node.home = home(node.id);
+        node.snapshot.clear();
+        node.like = peer;
+        m_plan.nodes.append(node);
+        m_plan.source = path(u"pack"_s);
+        QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
+        QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(node.home));
+        put(home(peer) + kConf + u"analytics/local-shard-allocation-config.conf"_s, "0,NORMAL");
+        put(home(peer) + u"/repository/components/patches/patch0000/a.jar"_s, "backup");
+        put(home(peer) + u"/repository/components/patches/patch0042/a.jar"_s, "patched");
+    }
+
+    void verifyIsLike(const QString &peer) const
+    {
+        const QString added = home(u"indexer3"_s);
+        for (const QString &file : {kKeystore, kConf + u"user-mgt.xml"_s,
+                                    u"/repository/components/patches/patch0042/a.jar"_s})
+            QCOMPARE(readFile(added + file), readFile(home(peer) + file));
+        QVERIFY(!QFile::permissions(added + kKeystore).testFlag(QFile::ReadOther));
+        const QByteArray axis2 = readFile(added + kConf + u"axis2/axis2.xml"_s).value();
+        QVERIFY(axis2.contains("\"localMemberHost\">192.0.2.99<"));
+        QVERIFY(axis2.contains("Own-Secret-of-" + peer.toUtf8()));
+        QVERIFY(!QFile::exists(added + kConf + u"analytics/local-shard-allocation-config.conf"_s));
+        QVERIFY(!QFile::exists(added + u"/repository/components/patches/patch0000"_s));
+    }
+
+private slots:
+    void init()
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        qputenv(kDatabasePasswordVariable, "Old-Secret");
+        qputenv(kSvnPasswordVariable, "Svn-Secret");
+        static const QByteArray script = runVerb({u"snapshot-script"_s}).out;
+        put(path(u"snapshot.sh"_s), script);
+    }
+
+    void no_secret_leaves_and_all_come_back_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::addColumn<QByteArray>("text");
+        const auto row = [](const char *file, const QByteArray &text) {
+            QTest::newRow(text.constData()) << QString::fromLatin1(file) << text;
+        };
+        for (const char *text :
+             {"<SvnPassword>Qq&amp;Zz</SvnPassword>",
+              "<a:password b='c'>\r\n Qq\r\n Zz </a:password>",
+              "<password><![CDATA[Qq<Zz]]></password>", "<password>Qq-->Zz</password>",
+              "<Property name=\"ConnectionPassword\">Qq \xe4 Zz</Property>",
+              "<parameter name='secretKey' locked=\"true\">Qq</parameter>",
+              "<property name=\"password\" value=\"Qq'Zz\"/>",
+              "<property value='Qq' key='mail.smtp.password'/>",
+              "<name>fs.s3a.secret.key</name> <value>Qq</value>",
+              "<Connector keystorePass=\"Qq Zz\"/>",
+              "<url>jdbc:mysql://db/a?user=b&amp;password=Qq&amp;trustStorePassword=Zz</url>",
+              "<url>jdbc:sqlserver://db;password={Qq;Zz}</url>",
+              "<url>jdbc:db2://db:50000/a:password=Qq;</url>", "<url>http://a:Qq@Zz@svn/</url>",
+              "<url>jdbc:oracle:thin:a/Qq@db</url>",
+              "<!-- the password was Qq,\n the new password is Zz -->",
+              "<!--password>Qq</password-->"})
+            row("repository/conf/carbon.xml", text);
+        for (const char *text : {"spark.authenticate.secret  Qq Zz", "a.password = Qq\\Zz\r\n",
+                                 "spark.driver.extraJavaOptions -Da.keyStorePassword=Qq;Zz -Db=c"})
+            row("repository/conf/analytics/spark/spark-defaults.conf", text);
+        for (const char *text : {"export DB_PASSWORD='Qq Zz'", "java -Da.password=\"Qq Zz\" \\\n b",
+                                 "# the old password: Qq"})
+            row("bin/wso2server.sh", text);
+        row("repository/conf/security/cipher-text.properties", "Any.Alias=[Qq]Zz]\nOther=Qq==");
+    }
+    void no_secret_leaves_and_all_come_back()
+    {
+        QFETCH(QString, file);
+        QFETCH(QByteArray, text);
+        const QString node = home(u"receiver1"_s);
+        put(node + kConf + u"analytics/analytics-config.xml"_s, "<a/>");
+        put(node + u'/' + file, text);
+        for (const char *awk : {"mawk", "busybox awk"}) {
+            put(path(u"tools/awk"_s), "#!/bin/sh\nexec " + QByteArray(awk) + " \"$@\"\n");
+            QFile::setPermissions(path(u"tools/awk"_s), kPublicFile | QFile::ExeOwner);
+            const CliRun taken = shell({path(u"snapshot.sh"_s), node}, path(u"tools"_s));
+            const QByteArray hidden =
+                readSnapshots(taken.out, {}).value().value(0).files.value(file, "Qq is missing");
+            QVERIFY2(!hidden.contains("Qq") && !hidden.contains("Zz"),
+                     (hidden + taken.err).constData());
+            QCOMPARE(hidden.count('\n'), text.count('\n'));
+            put(path(u"hidden"_s), hidden);
+            const CliRun filled = shell(
+                {u"-c"_s,
+                 u"LC_ALL=C; export LC_ALL; home=$1 become=; . $0/owner.sh; . $0/secrets.sh;"
+                 "with_secrets fill $2 $3"_s,
+                 test::sourceFolder() + u"/resources/scripts"_s, node, file, path(u"hidden"_s)},
+                path(u"tools"_s));
+            QCOMPARE(filled.out, text);
+        }
+    }
+
+    /// The script and the program each have a list of what is secret.
+    void no_pack_keeps_what_the_program_calls_secret()
+    {
+        setUpByHand();
+        QStringList homes{home(u"receiver1"_s)};
+        for (const QString &tree : test::stockTrees())
+            homes.append(test::stockFolder() + u'/' + tree);
+        for (const QString &folder : std::as_const(homes)) {
+            const CliRun taken = shell({path(u"snapshot.sh"_s), folder});
+            QVERIFY2(taken.exitCode == 0, taken.err.constData());
+            const Snapshot snapshot = readSnapshots(taken.out, {}).value().value(0);
+            QCOMPARE_GT(snapshot.files.size(), 10);
+            for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
+                QByteArray known = bytes;
+                for (const QString &place : placesOfSecrets(bytes))
+                    known.replace(place.toLatin1(), "admin");
+                known.replace("[admin]", "admin").replace("[wso2carbon]", "admin");
+                QCOMPARE(name + secretsIn(known).join(u' '), name);
+            }
+        }
+    }
+
+    void snapshots_give_the_plan_of_the_homes_and_no_difference()
+    {
+        setUpByHand();
+        QStringList call{u"import"_s};
+        for (const NodePlan &node : std::as_const(m_plan.nodes))
+            call.append(node.home);
+        const ClusterPlan ofHomes = planFromJson(runVerb(call).out, {}).value();
+        import();
+        qunsetenv(kDatabasePasswordVariable);
+        qunsetenv(kSvnPasswordVariable);
+        QVERIFY(QDir(path(u"homes"_s)).removeRecursively());
+        const CliRun diff = runVerb({u"diff"_s, planFile()});
+        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+        for (NodePlan &node : m_plan.nodes)
+            QCOMPARE(std::exchange(node.snapshot, {}), node.id + kSnapshotSuffix);
+        QCOMPARE(planToJson(m_plan), planToJson(ofHomes));
+    }
+
+    void a_new_password_is_all_that_changes()
+    {
+        setUpByHand();
+        import();
+        const QString node = u"receiver2"_s;
+        test::Tree expected = test::withoutTimes(test::treeOf(home(node)));
+        for (test::TreeEntry &entry : expected)
+            entry.content.replace("Old-Secret", "new &lt;&amp;");
+        qputenv(kDatabasePasswordVariable, "new <&");
+        bundle(node);
+        for (const test::TreeEntry &entry : test::treeOf(path(node)))
+            QVERIFY(!entry.content.contains("Own-Secret") && !entry.content.contains("Old-Secret"));
+        QVERIFY(!QFile::exists(path(node + u"/repository"_s))); // unzip cannot ruin the home
+        const CliRun applied = applyBundle(node);
+        QVERIFY2(applied.exitCode == 0, applied.err.constData());
+        QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(home(node))), expected), u""_s);
+    }
+
+    void a_bundle_can_be_applied_twice_and_a_later_one_undoes_nothing()
+    {
+        setUpByHand();
+        import();
+        const QString node = u"receiver2"_s;
+        const QString axis2 = home(node) + kConf + u"axis2/axis2.xml"_s;
+        m_plan.cluster.domain = u"other.domain"_s;
+        bundle(node);
+        QCOMPARE(applyBundle(node).exitCode, 0);
+        QVERIFY(applyBundle(node).out.contains("is up to date"));
+        const QByteArray changed = readFile(axis2).value();
+        QVERIFY(changed.contains("other.domain") && changed.contains("Own-Secret-of-receiver2"));
+        takeSnapshot(node);
+        qputenv(kDatabasePasswordVariable, "New-Secret");
+        bundle(node);
+        QVERIFY(applyBundle(node).out.contains("master-datasources.xml"));
+        QCOMPARE(readFile(axis2).value(), changed);
+    }
+
+    void a_file_that_changed_since_the_snapshot_is_refused_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::newRow("one of the bundle") << u"datasources/master-datasources.xml"_s;
+        QTest::newRow("one that the plan needs as it was") << u"axis2/axis2.xml"_s;
+    }
+    void a_file_that_changed_since_the_snapshot_is_refused()
+    {
+        setUpByHand();
+        QFETCH(QString, file);
+        import();
+        const QString node = u"receiver2"_s;
+        qputenv(kDatabasePasswordVariable, "New-Secret");
+        bundle(node);
+        append(home(node) + kConf + file, "<!-- since -->");
+        const test::Tree before = test::treeOf(home(node));
+        const CliRun refused = applyBundle(node);
+        QCOMPARE(refused.exitCode, 2);
+        QVERIFY2(refused.err.contains(file.toUtf8() + " has changed since"),
+                 refused.err.constData());
+        QCOMPARE(test::differenceOf(test::treeOf(home(node)), before), u""_s);
+    }
+
+    void a_damaged_snapshot_is_named()
+    {
+        setUpByHand();
+        import();
+        const QString file = path(u"receiver1"_s + kSnapshotSuffix);
+        const QByteArray whole = readFile(file).value();
+        for (const QByteArray &damaged :
+             {whole.first(whole.size() / 2), QByteArray(whole).replace("\n", "\r\n")}) {
+            put(file, damaged);
+            const CliRun run = runVerb({u"diff"_s, planFile()});
+            QCOMPARE(run.exitCode, int(ExitFailure));
+            QVERIFY2(run.err.contains("receiver1.snapshot: the snapshot is incomplete"),
+                     run.err.constData());
+        }
+    }
+
+    void secure_vault_gets_no_placeholders_for_passwords()
+    {
+        setUpByHand();
+        const QString users = home(u"receiver1"_s) + kConf + u"user-mgt.xml"_s;
+        put(users, readFile(users).value().replace(">admin</Password>", ">Own-Secret</Password>"));
+        import();
+        m_plan.cluster.secureVault = true;
+        save();
+        const CliRun run = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        QVERIFY2(run.err.contains("needs passwords that its snapshot lacks"), run.err.constData());
+        QVERIFY(!QFile::exists(path(u"zips"_s)));
+    }
+
+    void a_new_node_takes_what_its_peer_has_from_a_snapshot_with_secrets()
+    {
+        setUpByHand();
+        import();
+        addNodeLike(u"indexer1"_s);
+        save();
+        QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitNo));
+        const CliRun refused = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        QVERIFY2(refused.err.contains("snapshot.sh --with-secrets"), refused.err.constData());
+        takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
+        bundle(u"indexer3"_s);
+        const CliRun applied = applyBundle(u"indexer3"_s);
+        QVERIFY2(applied.exitCode == 0, applied.err.constData());
+        verifyIsLike(u"indexer1"_s);
+    }
+
+    void a_new_node_takes_what_its_peer_has_from_its_home()
+    {
+        setUpByHand();
+        addNodeLike(u"indexer1"_s);
+        for (const QString &domain : {u"first.domain"_s, u"second.domain"_s}) {
+            m_plan.cluster.domain = domain;
+            save();
+            const CliRun run = runVerb({u"apply"_s, planFile()});
+            QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+            verifyIsLike(u"indexer1"_s);
+        }
+    }
+
+    void every_product_is_read_from_its_snapshot()
+    {
+        for (const ProductProfile &profile : builtInProfiles()) {
+            QVERIFY_OK(test::StandInPack(profile.id).writeTo(home(profile.id)));
+            takeSnapshot(profile.id);
+            const CliRun run = runVerb({u"import"_s, path(profile.id + kSnapshotSuffix),
+                                        u"--json"_s, u"--product"_s, profile.id});
+            QVERIFY2(run.out.contains("import.home.stock") && !run.out.contains("file.missing"),
+                     (run.out + run.err).constData());
+        }
+    }
+
+    void scripts_pass_shellcheck()
+    {
+        setUpByHand();
+        import();
+        bundle(u"receiver1"_s);
+        const CliRun run = shell({u"-c"_s, u"shellcheck \"$@\""_s, u"-"_s, path(u"snapshot.sh"_s),
+                                  path(u"receiver1/das-setup/apply.sh"_s)});
+        QVERIFY2(run.exitCode == 0, (run.out + run.err).constData());
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestSnapshots)
+#include "tst_snapshots.moc"

@@ -1,0 +1,176 @@
+#include "cli/cli.h"
+#include "plan/planjson.h"
+#include "review/plannedchanges.h"
+#include "start/startplan.h"
+#include "support/clirun.h"
+#include "support/fileio.h"
+#include "support/ownnetwork.h"
+#include "support/person.h"
+#include "support/resultmacros.h"
+#include "support/serverprocess.h"
+#include "support/sshcluster.h"
+#include "support/standinserver.h"
+#include "support/wizarddriver.h"
+
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTest>
+
+#include <unistd.h>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+/// Three nodes that somebody else set up, each a host behind its own ssh server.
+class TestRemoteImport : public QObject {
+    Q_OBJECT
+
+    test::OwnNetwork m_network;
+    test::SshCluster m_cluster;
+    std::list<test::StandInServer> m_servers;
+
+    QString address() const
+    {
+        const NodePlan &first = m_cluster.plan.nodes.first();
+        return u"root@%1:%2"_s.arg(first.ip, first.home);
+    }
+
+    test::CliRun import(const QStringList &options) const
+    {
+        return test::runVerb(
+            QStringList{u"import"_s, u"--out"_s, m_cluster.path(u"found.dasplan"_s)} + options);
+    }
+
+    QStringList foundNodes() const
+    {
+        const QString file = m_cluster.path(u"found.dasplan"_s);
+        QStringList ids;
+        const ClusterPlan plan = planFromJson(readFile(file).value(), file).value();
+        for (const NodePlan &node : plan.nodes)
+            ids.append(node.id);
+        return ids;
+    }
+
+    /// As SSH of this user is set up: nothing is known of the hosts' keys.
+    void forgetHosts() const
+    {
+        QFile::remove(m_cluster.path(u"known"_s));
+        m_cluster.put(u"user/.ssh/config"_s,
+                      "IdentityFile " + m_cluster.path(u"key"_s).toUtf8() + '\n' +
+                          readFile(m_cluster.path(u"ssh_config"_s))
+                              .value()
+                              .replace("StrictHostKeyChecking accept-new\n", ""));
+    }
+
+private slots:
+    void initTestCase()
+    {
+        DAS_NEEDS_PROGRAM("sshd");
+        if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
+            QSKIP("the stand-in hosts let root in");
+        if (!m_network.enter())
+            DAS_SKIP_FORBIDDEN("no network of its own may be made here");
+        qputenv(kDatabasePasswordVariable, "db-Passw0rd");
+        qputenv(kSvnPasswordVariable, "svn-Passw0rd");
+        m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s});
+        m_cluster.plan.pattern = Pattern::Custom;
+        m_cluster.plan.nodes.last().roles |= Role::Indexer | Role::Dashboard;
+        m_cluster.put(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
+        qputenv("XDG_CACHE_HOME", m_cluster.path(u"cache"_s).toUtf8());
+        const test::CliRun run = test::runVerb({u"apply"_s, m_cluster.path(u"cluster.dasplan"_s)});
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        qunsetenv(kDatabasePasswordVariable);
+        qunsetenv(kSvnPasswordVariable);
+        for (const NodePlan &node : std::as_const(m_cluster.plan.nodes)) {
+            QVERIFY(QDir(node.home + u"/das-setup-backup"_s).removeRecursively());
+            QStringList options{u"-DdisableEventSink=true"_s};
+            if (node.roles.testFlag(Role::Receiver))
+                options += {u"-DdisableEventSink=false"_s, u"-DdisableAnalyticsEngine=true"_s,
+                            u"-DdisableIndexing=true"_s};
+            m_servers.emplace_back(node.home, -1, options);
+        }
+        m_cluster.rememberHomes();
+        m_cluster.writeSettingsWithAddresses();
+        forgetHosts();
+        QVERIFY(m_network.setHome(m_cluster.path(u"user"_s)));
+    }
+
+    void an_unknown_host_is_not_signed_in_to()
+    {
+        const test::CliRun run = import({address()});
+        QCOMPARE(run.exitCode, int(ExitFailure));
+        QVERIFY2(run.err.contains("SHA256:") && run.err.contains("--new-keys"),
+                 run.err.constData());
+        QVERIFY(!m_cluster.servers.front().output().contains("Accepted"));
+    }
+
+    void members_are_left_alone_unless_somebody_agrees()
+    {
+        const QByteArray before = m_cluster.servers.back().output();
+        const test::CliRun run = import({address(), u"--new-keys"_s});
+        QVERIFY2(run.err.contains("--yes") && run.err.contains("member.unknown"),
+                 run.err.constData());
+        QCOMPARE(foundNodes(), QStringList{u"receiver1"_s});
+        QCOMPARE(m_cluster.servers.back().output(), before);
+    }
+
+    void one_address_leads_to_all_nodes_and_no_password_comes_along()
+    {
+        const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
+        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        QCOMPARE(foundNodes(), (QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s}));
+        const test::Tree snapshots = test::treeOf(m_cluster.path(u"found.snapshots"_s));
+        QCOMPARE(snapshots.size(), 3);
+        for (const test::TreeEntry &snapshot : snapshots)
+            QVERIFY(!snapshot.content.contains("Passw0rd"));
+        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        const test::CliRun diff = test::runVerb({u"diff"_s, m_cluster.path(u"found.dasplan"_s)});
+        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+    }
+
+    void the_window_asks_the_same_and_shows_the_changes_without_a_pack()
+    {
+        forgetHosts();
+        test::WizardDriver driver(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
+        driver.click(u"readClusterButton"_s);
+        driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(address());
+        driver.shot(u"start-import-address"_s);
+        const auto *button = driver.find<QPushButton>(u"readHomesButton"_s);
+        for (const QString &answer : {u"Import"_s, u"Trust"_s, u"Sign in"_s, u"Trust"_s}) {
+            QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), test::kComputing);
+            QCOMPARE(button->text(), answer);
+            driver.shot(u"start-import-"_s + answer);
+            driver.click(u"readHomesButton"_s);
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(driver.session().plan().nodes.size(), 3, test::kComputing);
+        QCOMPARE(driver.session().plan().nodes.last().roles, m_cluster.plan.nodes.last().roles);
+        driver.shot(u"start-imported"_s);
+        driver.click(u"closeReadingButton"_s);
+
+        QVERIFY_OK(driver.session().save(m_cluster.path(u"window.dasplan"_s)));
+        QVERIFY(QDir(m_cluster.path(u"cache"_s)).removeRecursively());
+        driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
+        QVERIFY(driver.wizard().goToStep(u"changes"_s));
+        const PlannedChanges &changes = PlannedChanges::of(driver.session());
+        QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready, test::kComputing);
+        QCOMPARE(changes.preview().lines(), 6);
+        driver.shot(u"changes-of-snapshots"_s);
+    }
+
+    void a_member_that_is_away_is_named()
+    {
+        m_cluster.servers.pop_back();
+        const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
+        QVERIFY2(run.err.contains("The member " + m_cluster.plan.nodes.last().ip.toUtf8() +
+                                  " was not imported"),
+                 run.err.constData());
+        QCOMPARE(foundNodes(), (QStringList{u"receiver1"_s, u"receiver2"_s}));
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::TestRemoteImport)
+#include "tst_remoteimport.moc"
