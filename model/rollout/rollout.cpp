@@ -208,6 +208,10 @@ public:
     /// site.yml, with what is done from here in between.
     Result<RolloutEnd> run(RolloutStage stage, const RolloutPreparation &prepare)
     {
+        // No server stops for a password that the database refuses.
+        if (const RolloutEnd signedIn = stage.playbook == kStopAll ? run(prepare) : end(true);
+            !signedIn.isDone)
+            return signedIn;
         const bool isOfAll = stage.hosts.isEmpty(); // then it remembers the cluster, too
         if (stage.playbook != kConfigureAndStart || (isOfAll && !prepare))
             return run(stage);
@@ -410,9 +414,11 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
     if (std::ranges::any_of(end->nodes, &NodeProgress::hasFailed) || !canChange(playbooks))
         return playbooks.end(false);
     const QList<NodeSurvey> found = playbooks.progress().found();
-    const Result<RolloutSchedule> schedule = isBack
-                                                 ? scheduleRestore(work.plan, found)
-                                                 : scheduleRollout(work.plan, *work.profile, found);
+    // Without a preparation nobody knows whether the new password is valid.
+    const Result<RolloutSchedule> schedule =
+        isBack                               ? scheduleRestore(work.plan, found)
+        : prepare && replacesPassword(found) ? scheduleFullRestart(work.plan, *work.profile, found)
+                                             : scheduleRollout(work.plan, *work.profile, found);
     if (!schedule)
         return tl::unexpected(schedule.error());
     if (const std::optional<RolloutEnd> early = endBefore(playbooks, *schedule, access, kind))

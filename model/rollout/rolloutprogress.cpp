@@ -64,6 +64,7 @@ constexpr std::array kStepTexts{
     StepText{"look"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
     StepText{"place"_L1, QT_TRANSLATE_NOOP("das", "its files change")},
     StepText{"start"_L1, QT_TRANSLATE_NOOP("das", "starts")},
+    StepText{"stop"_L1, QT_TRANSLATE_NOOP("das", "stops")},
     StepText{"change"_L1, QT_TRANSLATE_NOOP("das", "restarts with changed files")},
     StepText{"unchange"_L1, QT_TRANSLATE_NOOP("das", "its previous files are restored")},
     StepText{"restore"_L1, QT_TRANSLATE_NOOP("das", "its previous files are restored")},

@@ -272,7 +272,8 @@ private:
 bool changesServers(const RolloutSchedule &schedule)
 {
     return std::ranges::any_of(schedule.stages, [](const RolloutStage &stage) {
-        return stage.playbook == "change.yml"_L1 || stage.playbook == "leave.yml"_L1;
+        return stage.playbook == "change.yml"_L1 || stage.playbook == "leave.yml"_L1 ||
+               stage.playbook == kStopAll;
     });
 }
 
@@ -337,6 +338,37 @@ Result<RolloutSchedule> scheduleRollout(const ClusterPlan &plan, const ProductPr
         schedule.start(others);
     schedule.add(kRemember, gone);
     return schedule.take();
+}
+
+bool replacesPassword(const QList<NodeSurvey> &found)
+{
+    const auto hasOnlyNewPassword = [](const FoundFile &file) {
+        return file.path.endsWith("-datasources.xml"_L1) && file.names.contains("password"_L1) &&
+               !file.names.contains("username"_L1) && !file.names.contains("url"_L1);
+    };
+    return std::ranges::any_of(found, [&](const NodeSurvey &node) {
+        return node.isRunning && std::ranges::any_of(node.files, hasOnlyNewPassword);
+    });
+}
+
+Result<RolloutSchedule> scheduleFullRestart(const ClusterPlan &plan, const ProductProfile &profile,
+                                            QList<NodeSurvey> found)
+{
+    QList<NodeAction> restarts;
+    for (NodeSurvey &node : found) {
+        if (std::exchange(node.isRunning, false))
+            restarts.append({node.id, 1,
+                             Text::tr("restarts together with all others, because the database "
+                                      "password changes")});
+    }
+    return scheduleRollout(plan, profile, found).map([&restarts](RolloutSchedule schedule) {
+        schedule.actions.removeIf([&restarts](const NodeAction &action) {
+            return std::ranges::find(restarts, action.node, &NodeAction::node) != restarts.end();
+        });
+        schedule.actions = restarts + schedule.actions;
+        schedule.stages = QList<RolloutStage>{{u"check.yml"_s}, {kStopAll}} + schedule.stages;
+        return schedule;
+    });
 }
 
 RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey> &found)

@@ -9,6 +9,9 @@ namespace das {
 /// ends the deployment.
 inline const QString kConfigureAndStart = u"site.yml"_s;
 
+/// The playbook that stops all servers.
+inline const QString kStopAll = u"stop.yml"_s;
+
 /// One run of a playbook.
 struct RolloutStage {
     QString playbook;
@@ -49,6 +52,14 @@ QString nameOf(const KnownNode &left);
 /// It fails where the servers cannot be changed one by one.
 Result<RolloutSchedule> scheduleRollout(const ClusterPlan &plan, const ProductProfile &profile,
                                         const QList<NodeSurvey> &found);
+
+/// Whether servers that run get another password for the database user that they have. If it is
+/// valid, theirs is not, and they keep others from starting (facts: databases, a changed password).
+bool replacesPassword(const QList<NodeSurvey> &found);
+
+/// The same as scheduleRollout(), but all servers stop first, once every host is ready.
+Result<RolloutSchedule> scheduleFullRestart(const ClusterPlan &plan, const ProductProfile &profile,
+                                            QList<NodeSurvey> found);
 
 /// How the last deployment is taken back: what ran before it runs again with its old files, what it
 /// brought into the cluster stops.

@@ -8,7 +8,7 @@ usage='DAS_HOME STEP...    (service, stop, apply, rollback, start)'
 
 signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
 # A server that says so runs on. It may even say that it is started.
-broken='Cannot start User Manager Core bundle|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
+broken='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
 room=
 is_service=0
 is_stopped=0

@@ -58,6 +58,21 @@ private slots:
         QVERIFY(schedule->actions.isEmpty());
     }
 
+    void another_password_of_the_same_user_stops_all_servers_first()
+    {
+        QList<NodeSurvey> found = running();
+        found[2].files = {
+            {u"conf/datasources/master-datasources.xml"_s, {u"username"_s, u"password"_s}, true}};
+        QVERIFY(!replacesPassword(found));
+        found[2].files.first().names.removeFirst();
+        QVERIFY(replacesPassword(found));
+        const Result<RolloutSchedule> schedule = scheduleFullRestart(m_plan, m_profile, found);
+        QVERIFY_OK(schedule);
+        QCOMPARE(playbooks(*schedule), (QStringList{u"check.yml"_s, u"stop.yml"_s, u"site.yml"_s}));
+        QCOMPARE(schedule->actions.size(), m_plan.nodes.size());
+        QVERIFY(changesServers(*schedule));
+    }
+
     void cluster_that_runs_as_planned_is_left_alone()
     {
         QList<NodeSurvey> found = running();

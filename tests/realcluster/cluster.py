@@ -150,7 +150,8 @@ class Cluster:
         for host in self.hosts:
             host.do('useradd -p "*" -d /tmp visitor && echo "visitor ALL=(ALL) NOPASSWD: ALL" >/etc/sudoers.d/visitor')
         plan = self.folder / 'cluster.dasplan'
-        self.das_setup('import', f'visitor@{self.hosts[number - 1].address}', '--yes', '--settings', self.settings, '--out', plan)
+        self.das_setup('import', f'visitor@{self.hosts[number - 1].address}', '--yes', '--new-keys', '--settings', self.settings,
+                       '--out', plan)
         self.plan = json.loads(plan.read_text())
         password, self.password = self.password, ''
         self.das_setup('diff', plan)

@@ -52,6 +52,8 @@ def server_that_does_not_come_up():
     before, password = cluster.servers(), cluster.password
     cluster.password = 'not known there'
     said = cluster.deploy(code=1)
+    expect('no server is stopped for it', 'Access denied' in said and cluster.servers() == before, said)
+    said = cluster.deploy('--no-databases', code=1)
     cluster.password = password
     expect('the deployment says why', 'Access denied by the database server' in said and 'It is running again with its previous files' in said, said)
     after = cluster.servers()
@@ -109,7 +111,7 @@ def new_password_for_others():
     cluster.owner = ''
     with cluster.watched() as seen:
         cluster.deploy()
-    expect('each node restarted once, and the other one ran meanwhile', seen.is_one_by_one('node1', 'node2'), seen)
+    expect('both stopped before one started', [runs for _, runs in seen.events] == [False, False, True, True], seen)
     cluster.owner = ACCOUNT
     expect('each runs as the user that it had', {Path(f'/proc/{server}').owner() for server in cluster.servers().values()} == {ACCOUNT})
     wanted = [{path: text.replace(b'old password', b'new password') for path, text in files.items()} for files in before]

@@ -12,7 +12,8 @@ short_description: Does the whole work of a step on a node in one call
 description:
   - C(survey) returns what the node has, and what its bundle would change there. C(look) fails unless the host is ready.
   - C(place) puts the files in place, and the pack where the installation folder is missing; C(undo) takes that back.
-  - C(start) starts the server. C(change) stops it, changes its files and starts it; C(unchange) gives it its old files back.
+  - C(start) starts the server, C(stop) stops it. C(change) stops it, changes its files and starts it;
+    C(unchange) gives it its old files back.
   - C(restore) takes the last deployment back under a server that runs on. C(may_leave) fails where C(leave) could not do so, which
     stops the server too. C(part) takes a node out of the cluster. C(runs) only says whether the server runs.
   - C(snapshot) copies the configuration of the node to this computer, unless the installation folder is missing.
@@ -20,7 +21,7 @@ description:
 options:
   do:
     type: str
-    choices: [survey, look, place, undo, start, change, unchange, restore, may_leave, leave, part, runs, snapshot]
+    choices: [survey, look, place, undo, start, stop, change, unchange, restore, may_leave, leave, part, runs, snapshot]
     required: true
   home:
     description: The installation folder.

@@ -70,6 +70,8 @@ def survey(module):
         try:
             bundle = Bundle(module)
             found['files'] = bundle.changes(memory)
+            if any(one['restarts'] for one in found['files']):  # what is stopped has to start again
+                check_java(module, java_home_of(module))
             found['prepared'] = name_hosts(module, module.params['hosts_lines']) is None and is_service_made(module, bundle)
         except Refused as refused:  # the program says it of all nodes
             found['objection'] = str(refused)
@@ -218,6 +220,16 @@ def start(module):
                 memory=dict(open=recall(home, module.params['own']).get('open', False)))
 
 
+def stop(module):
+    job = Job(module)
+    if not job.is_begun and is_running(module) and not module.check_mode:
+        job.begin(Bundle(module), ['stop'], started_by(module, module.params['start']))
+    elif not job.is_begun:
+        return dict(changed=False)
+    job.end()
+    return dict(changed=True)
+
+
 def change(module):
     job = Job(module)
     if not job.is_begun:
@@ -329,5 +341,5 @@ def part(module):
     return dict(changed=True)
 
 
-STEPS = dict(survey=survey, look=look, place=place, undo=undo_place, start=start, change=change, unchange=unchange,
-             restore=restore, may_leave=may_leave, leave=leave, part=part, runs=runs, snapshot=snapshot)
+STEPS = dict(survey=survey, look=look, place=place, undo=undo_place, start=start, stop=stop, change=change,
+             unchange=unchange, restore=restore, may_leave=may_leave, leave=leave, part=part, runs=runs, snapshot=snapshot)
