@@ -4,22 +4,6 @@ set(CMAKE_AUTOMOC ON)
 
 # The only user of Widgets.
 add_library(das_wizard STATIC
-    allissues.cpp
-    derivedvalues.cpp
-    dialogs.cpp
-    pagetable.cpp
-    planfiles.cpp
-    planpage.cpp
-    planrecovery.cpp
-    plansession.cpp
-    recentplans.cpp
-    rememberedpasswords.cpp
-    setupwizard.cpp
-    wizardactions.cpp
-    wizardfooter.cpp
-    wizardframe.cpp
-    wizardpages.cpp
-    wizardwindow.cpp
     connections/connectionpanel.cpp
     connections/connectionresults.cpp
     connections/connectionrows.cpp
@@ -32,6 +16,28 @@ add_library(das_wizard STATIC
     databases/databasetests.cpp
     databases/serverrows.cpp
     databases/sqlview.cpp
+    deploy/ansibletarget.cpp
+    deploy/backupsmodel.cpp
+    deploy/backupstarget.cpp
+    deploy/bundlestarget.cpp
+    deploy/deployjob.cpp
+    deploy/deploymodel.cpp
+    deploy/deploypage.cpp
+    deploy/deploypanel.cpp
+    deploy/deploypasswords.cpp
+    deploy/deploytarget.cpp
+    deploy/deploytargets.cpp
+    deploy/foldertarget.cpp
+    deploy/foundbackups.cpp
+    deploy/homerestore.cpp
+    deploy/homereviews.cpp
+    deploy/homestarget.cpp
+    deploy/nodecheckrun.cpp
+    deploy/restorepreview.cpp
+    deploy/rolloutfields.cpp
+    deploy/rolloutmarker.cpp
+    deploy/rolloutmodel.cpp
+    deploy/rollouttarget.cpp
     deploymentsync/deploymentsyncpage.cpp
     diagram/boxitem.cpp
     diagram/diagramexport.cpp
@@ -40,7 +46,6 @@ add_library(das_wizard STATIC
     diagram/diagramscene.cpp
     diagram/diagramtoolbar.cpp
     diagram/diagramview.cpp
-    diagram/elidedlabel.cpp
     diagram/reportexport.cpp
     diagram/selectionpanel.cpp
     diagram/topologypage.cpp
@@ -57,9 +62,6 @@ add_library(das_wizard STATIC
     look/grid.cpp
     look/icons.cpp
     look/shortcut.cpp
-    runbook/commandblock.cpp
-    runbook/runbookpage.cpp
-    runbook/steprow.cpp
     nodes/addrangepopover.cpp
     nodes/advancedrows.cpp
     nodes/nodeactions.cpp
@@ -74,6 +76,8 @@ add_library(das_wizard STATIC
     nodes/pastepopover.cpp
     nodes/rangeexpansion.cpp
     nodes/suggestions.cpp
+    page/dialogs.cpp
+    page/planpage.cpp
     product/homewatch.cpp
     product/jarbutton.cpp
     product/packchoice.cpp
@@ -87,14 +91,24 @@ add_library(das_wizard STATIC
     review/plannedchanges.cpp
     review/sharedtexts.cpp
     review/worddiff.cpp
+    runbook/commandblock.cpp
+    runbook/runbookpage.cpp
+    runbook/steprow.cpp
+    session/deploymentstate.cpp
+    session/derivedvalues.cpp
+    session/planrecovery.cpp
+    session/plansession.cpp
+    session/recentplans.cpp
+    session/rememberedpasswords.cpp
+    session/startplan.cpp
+    start/importissues.cpp
     start/patternpicture.cpp
     start/productchoice.cpp
     start/readclusterpopover.cpp
-    start/importissues.cpp
     start/recentplanslist.cpp
     start/startpage.cpp
-    start/startplan.cpp
     steps/stepmodel.cpp
+    steps/stepnames.cpp
     steps/stepstatus.cpp
     verify/causesview.cpp
     verify/clusteraccess.cpp
@@ -105,19 +119,20 @@ add_library(das_wizard STATIC
     verify/logssummary.cpp
     verify/logtablemodel.cpp
     verify/verifypage.cpp
-    widgets/chevronbutton.cpp
     widgets/celldelegate.cpp
+    widgets/chevronbutton.cpp
     widgets/choicecard.cpp
     widgets/contentarea.cpp
     widgets/controls.cpp
+    widgets/elidedlabel.cpp
     widgets/emptystate.cpp
-    widgets/fieldissue.cpp
     widgets/fieldhelp.cpp
+    widgets/fieldissue.cpp
+    widgets/form.cpp
+    widgets/formrow.cpp
     widgets/issuepanel.cpp
     widgets/issuestrip.cpp
     widgets/issuesview.cpp
-    widgets/form.cpp
-    widgets/formrow.cpp
     widgets/pagebody.cpp
     widgets/panel.cpp
     widgets/passwordfield.cpp
@@ -133,30 +148,17 @@ add_library(das_wizard STATIC
     widgets/stateicon.cpp
     widgets/steplist.cpp
     widgets/toolrow.cpp
-    widgets/wrappingrow.cpp
     widgets/whybutton.cpp
-    deploy/ansibletarget.cpp
-    deploy/backupsmodel.cpp
-    deploy/backupstarget.cpp
-    deploy/bundlestarget.cpp
-    deploy/foldertarget.cpp
-    deploy/foundbackups.cpp
-    deploy/homerestore.cpp
-    deploy/homereviews.cpp
-    deploy/homestarget.cpp
-    deploy/deploymentstate.cpp
-    deploy/rolloutfields.cpp
-    deploy/nodecheckrun.cpp
-    deploy/rolloutmodel.cpp
-    deploy/rollouttarget.cpp
-    deploy/restorepreview.cpp
-    deploy/deployjob.cpp
-    deploy/deploymodel.cpp
-    deploy/deploypage.cpp
-    deploy/deploypanel.cpp
-    deploy/deploypasswords.cpp
-    deploy/deploytarget.cpp
-    deploy/deploytargets.cpp
+    widgets/wrappingrow.cpp
+    window/allissues.cpp
+    window/pagetable.cpp
+    window/planfiles.cpp
+    window/setupwizard.cpp
+    window/wizardactions.cpp
+    window/wizardfooter.cpp
+    window/wizardframe.cpp
+    window/wizardpages.cpp
+    window/wizardwindow.cpp
 )
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_wizard PUBLIC das_probe das_keyring Qt6::Widgets PRIVATE das_options das_resources

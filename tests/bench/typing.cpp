@@ -1,7 +1,7 @@
-#include "pagetable.h"
-#include "plansession.h"
-#include "setupwizard.h"
+#include "session/plansession.h"
 #include "support/stall.h"
+#include "window/pagetable.h"
+#include "window/setupwizard.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

@@ -15,6 +15,11 @@ namespace {
 /// order.
 const QStringList kOrder = QStringLiteral(DAS_MODEL_FOLDERS " keyring probe zip").split(u' ');
 
+/// The same of wizard/.
+const QStringList kWizardOrder =
+    u"look session steps widgets connections page product diagram review runbook verify deploy "
+    "start databases eventstore nodes deploymentsync window"_s.split(u' ');
+
 QStringList sourcesBelow(const QString &folder)
 {
     QStringList files;
@@ -47,17 +52,28 @@ class TestLayering : public QObject {
     Q_OBJECT
 
 private slots:
-    void model_folders_use_only_those_before_them()
+    void folders_use_only_those_before_them_data()
     {
-        QVERIFY(sourcesBelow(u"model"_s).size() > 20);
-        for (const QString &path : sourcesBelow(u"model"_s)) {
+        QTest::addColumn<QString>("top");
+        QTest::addColumn<QStringList>("order");
+        QTest::newRow("model") << u"model"_s << kOrder;
+        QTest::newRow("wizard") << u"wizard"_s << kWizardOrder;
+    }
+    void folders_use_only_those_before_them()
+    {
+        QFETCH(QString, top);
+        QFETCH(QStringList, order);
+        QVERIFY(sourcesBelow(top).size() > 20);
+        for (const QString &path : sourcesBelow(top)) {
             const qsizetype own =
-                kOrder.indexOf(path.section(u"/model/"_s, -1).section(u'/', 0, 0));
+                order.indexOf(path.section(u'/' + top + u'/', -1).section(u'/', 0, 0));
             QVERIFY2(own >= 0,
                      qPrintable(path + u" is in a folder that the order does not name"_s));
             for (const QString &name : includesOf(path)) {
-                const qsizetype used = kOrder.indexOf(name.section(u'/', 0, 0));
-                QVERIFY2(used <= own, qPrintable(path + u" includes "_s + name));
+                // Both have a folder "verify".
+                if (QFile::exists(test::sourceFolder() + u'/' + top + u'/' + name))
+                    QVERIFY2(order.indexOf(name.section(u'/', 0, 0)) <= own,
+                             qPrintable(path + u" includes "_s + name));
             }
         }
     }

@@ -1,7 +1,7 @@
 #include "cli/cli.h"
 #include "plan/planjson.h"
 #include "review/plannedchanges.h"
-#include "start/startplan.h"
+#include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/ownnetwork.h"

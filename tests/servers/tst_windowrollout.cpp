@@ -1,6 +1,6 @@
-#include "dialogs.h"
+#include "page/dialogs.h"
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "support/mariadbserver.h"
 #include "support/ownnetwork.h"
 #include "support/packzip.h"

@@ -2,7 +2,7 @@
 
 #include "connections/connectiontests.h"
 #include "plan/sampleplan.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractButton>

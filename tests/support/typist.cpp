@@ -1,6 +1,6 @@
 #include "support/typist.h"
 
-#include "start/startplan.h"
+#include "session/startplan.h"
 
 #include <QApplication>
 #include <QClipboard>

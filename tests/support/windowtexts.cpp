@@ -1,8 +1,8 @@
 #include "support/windowtexts.h"
 
-#include "diagram/elidedlabel.h"
 #include "runbook/commandblock.h"
 #include "widgets/chevronbutton.h"
+#include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

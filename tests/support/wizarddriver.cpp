@@ -1,7 +1,7 @@
 #include "support/wizarddriver.h"
 
 #include "connections/connectiontests.h"
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QAbstractSpinBox>
 #include <QDir>

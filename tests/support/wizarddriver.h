@@ -1,9 +1,9 @@
 #pragma once
 
-#include "dialogs.h"
-#include "pagetable.h"
-#include "plansession.h"
-#include "setupwizard.h"
+#include "page/dialogs.h"
+#include "session/plansession.h"
+#include "window/pagetable.h"
+#include "window/setupwizard.h"
 
 #include <QString>
 #include <QTemporaryDir>

@@ -1,7 +1,7 @@
 #include "plan/sampleplan.h"
 #include "support/wizarddriver.h"
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QCheckBox>
 #include <QLabel>

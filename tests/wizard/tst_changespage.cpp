@@ -1,4 +1,3 @@
-#include "diagram/elidedlabel.h"
 #include "review/changetreemodel.h"
 #include "review/diffview.h"
 #include "review/plannedchanges.h"
@@ -6,6 +5,7 @@
 #include "support/clirun.h"
 #include "support/resultmacros.h"
 #include "support/wizarddriver.h"
+#include "widgets/elidedlabel.h"
 
 #include <QAbstractItemModelTester>
 #include <QCheckBox>

@@ -2,8 +2,8 @@
 
 #include "connections/connectionresults.h"
 #include "databases/databasecreation.h"
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "steps/stepmodel.h"
 #include "support/scriptedprobes.h"
 #include "support/wizarddriver.h"

@@ -1,7 +1,7 @@
 #include "connections/connectiontests.h"
 
 #include "plan/sampleplan.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "support/scriptedprobes.h"
 
 #include <QElapsedTimer>

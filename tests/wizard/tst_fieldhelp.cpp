@@ -1,7 +1,7 @@
 #include "widgets/fieldhelp.h"
 
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractSpinBox>

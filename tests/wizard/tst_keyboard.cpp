@@ -1,6 +1,6 @@
 #include "look/appstyle.h"
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "support/wizarddriver.h"
 
 #include <QAbstractItemView>

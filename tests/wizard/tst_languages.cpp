@@ -2,15 +2,15 @@
 // things.
 #include "connections/connectiontests.h"
 #include "export/samplepackzip.h"
+#include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "review/diffview.h"
 #include "support/languages.h"
 #include "support/pseudolocale.h"
 #include "support/windowtexts.h"
 #include "support/wizarddriver.h"
-#include "wizardwindow.h"
+#include "window/wizardwindow.h"
 
 #include <QSettings>
 #include <QTest>

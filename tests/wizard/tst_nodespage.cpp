@@ -1,8 +1,8 @@
 #include "nodes/addrangepopover.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "support/wizarddriver.h"
 
 #include <QApplication>

@@ -1,6 +1,6 @@
-#include "planrecovery.h"
+#include "session/planrecovery.h"
 
-#include "plansession.h"
+#include "session/plansession.h"
 #include "support/fileio.h"
 
 #include <QDir>

@@ -1,8 +1,8 @@
-#include "plansession.h"
+#include "session/plansession.h"
 
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
-#include "start/startplan.h"
+#include "session/startplan.h"
 #include "steps/stepstatus.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"

@@ -1,5 +1,5 @@
-#include "planpage.h"
-#include "start/startplan.h"
+#include "page/planpage.h"
+#include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/person.h"

@@ -1,6 +1,6 @@
 #include "databases/databasespage.h"
 #include "deploymentsync/deploymentsyncpage.h"
-#include "rememberedpasswords.h"
+#include "session/rememberedpasswords.h"
 #include "support/fakekeyring.h"
 #include "support/pagetest.h"
 

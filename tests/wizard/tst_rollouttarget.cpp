@@ -1,6 +1,7 @@
-#include "deploy/deploymentstate.h"
 #include "deploy/deploypage.h"
+#include "deploy/rolloutmarker.h"
 #include "deploy/rolloutmodel.h"
+#include "session/deploymentstate.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/person.h"

@@ -1,8 +1,8 @@
 #include "support/screenreader.h"
 
-#include "pagetable.h"
-#include "planpage.h"
+#include "page/planpage.h"
 #include "support/serverprocess.h"
+#include "window/pagetable.h"
 
 #include <QJsonObject>
 

@@ -1,16 +1,16 @@
-#include "setupwizard.h"
+#include "window/setupwizard.h"
 
+#include "page/planpage.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
-#include "planfiles.h"
-#include "planpage.h"
-#include "rememberedpasswords.h"
+#include "session/rememberedpasswords.h"
 #include "support/fakekeyring.h"
 #include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/wizarddriver.h"
 #include "widgets/form.h"
 #include "widgets/steplist.h"
+#include "window/planfiles.h"
 
 #include <QAbstractButton>
 #include <QDir>

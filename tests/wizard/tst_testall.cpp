@@ -1,15 +1,15 @@
 #include "connections/connectiontests.h"
 #include "diagram/diagramscene.h"
 #include "diagram/diagramview.h"
-#include "diagram/elidedlabel.h"
 #include "diagram/topologytableview.h"
+#include "page/planpage.h"
 #include "plan/sampleplan.h"
-#include "planpage.h"
 #include "probe/probesocket.h"
 #include "support/faultserver.h"
 #include "support/sanitizers.h"
 #include "support/scriptedprobes.h"
 #include "support/wizarddriver.h"
+#include "widgets/elidedlabel.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

@@ -6,10 +6,10 @@
 #include "diagram/diagramscene.h"
 #include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
-#include "diagram/elidedlabel.h"
 #include "diagram/topologytablemodel.h"
 #include "diagram/topologytableview.h"
-#include "planpage.h"
+#include "page/planpage.h"
+#include "widgets/elidedlabel.h"
 
 #include <QAbstractItemModelTester>
 #include <QApplication>

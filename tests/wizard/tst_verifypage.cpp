@@ -1,4 +1,3 @@
-#include "diagram/elidedlabel.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
 #include "support/clirun.h"
@@ -8,6 +7,7 @@
 #include "verify/clusterlogs.h"
 #include "verify/logtablemodel.h"
 #include "verify/verifypage.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/issuepanel.h"
 
 #include <QAbstractItemModelTester>

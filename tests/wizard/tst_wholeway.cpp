@@ -2,7 +2,7 @@
 #include "nodes/nodecolumns.h"
 #include "plan/planjson.h"
 #include "review/plannedchanges.h"
-#include "start/startplan.h"
+#include "session/startplan.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
 #include "support/person.h"

@@ -1,7 +1,7 @@
-#include "dialogs.h"
 #include "look/colours.h"
 #include "look/desktoplook.h"
 #include "look/grid.h"
+#include "page/dialogs.h"
 #include "plan/sampleplan.h"
 #include "support/wizarddriver.h"
 #include "widgets/controls.h"

@@ -1,4 +1,4 @@
-#include "planpage.h"
+#include "page/planpage.h"
 #include "review/plannedchanges.h"
 #include "support/clirun.h"
 #include "support/fileio.h"

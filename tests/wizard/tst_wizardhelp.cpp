@@ -1,6 +1,6 @@
-#include "pagetable.h"
 #include "support/programdocs.h"
 #include "support/serverprocess.h"
+#include "window/pagetable.h"
 
 #include <QProcess>
 

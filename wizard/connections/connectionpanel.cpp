@@ -4,7 +4,7 @@
 #include "connections/connectionstatus.h"
 #include "look/icons.h"
 #include "plan/databases.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
 #include "widgets/screenreader.h"

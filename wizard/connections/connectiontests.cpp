@@ -1,8 +1,8 @@
 #include "connections/connectiontests.h"
 
-#include "plansession.h"
 #include "probe/probestate.h"
 #include "probe/services.h"
+#include "session/plansession.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #include "databases/databasecreation.h"
 
-#include "plansession.h"
 #include "probe/proberunner.h"
 #include "probe/services.h"
+#include "session/plansession.h"
 
 #include <QtConcurrentRun>
 

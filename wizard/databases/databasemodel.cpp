@@ -1,7 +1,7 @@
 #include "databases/databasemodel.h"
 
 #include "databases/databaseedits.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "support/text.h"
 #include "widgets/celldelegate.h"
 #include "widgets/statedelegate.h"

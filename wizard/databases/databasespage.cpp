@@ -67,7 +67,8 @@ QString iconNameOf(const QList<ConnectionTest> &tests, const QList<Issue> &issue
 } // namespace
 
 DatabasesPage::DatabasesPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(), tr("Database servers and databases of the cluster.")},
+    : PlanPage(session,
+               {stepTitle(u"databases"_s), tr("Database servers and databases of the cluster.")},
                {u"connections"_s, u"databases"_s}),
       m_tabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
       m_model(new DatabaseModel(session, this)),

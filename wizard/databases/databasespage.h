@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 class QCheckBox;
 class QPushButton;
@@ -24,7 +24,6 @@ class DatabasesPage : public PlanPage {
 
 public:
     explicit DatabasesPage(PlanSession &session);
-    static QString stepTitle() { return tr("Databases"); }
 
     StepStatus status() const override;
     bool focusWhere(const QString &where) override;

@@ -2,8 +2,8 @@
 
 #include "databases/databaseedits.h"
 #include "databases/databasespage.h"
-#include "diagram/elidedlabel.h"
-#include "plansession.h"
+#include "session/plansession.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
 #include "widgets/passwordfield.h"

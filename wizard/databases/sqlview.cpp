@@ -1,7 +1,7 @@
 #include "databases/sqlview.h"
 
 #include "export/databasesql.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/screenreader.h"
 #include "widgets/secondarylabel.h"

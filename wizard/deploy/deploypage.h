@@ -1,7 +1,7 @@
 #pragma once
 
 #include "deploy/deploytarget.h"
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QTimer>
 #include <QUrl>
@@ -29,7 +29,6 @@ public:
     using FolderOpener = std::function<void(const QUrl &)>;
 
     explicit DeployPage(PlanSession &session);
-    static QString stepTitle() { return tr("Deploy"); }
 
     StepStatus status() const override;
     QString reasonNotReady() const override;

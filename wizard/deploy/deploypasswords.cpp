@@ -3,7 +3,7 @@
 #include "change/computechanges.h"
 #include "deploy/deploypage.h"
 #include "look/grid.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/passwordfield.h"
 
 #include <QGridLayout>

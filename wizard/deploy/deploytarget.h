@@ -1,7 +1,7 @@
 #pragma once
 
-#include "planpage.h"
-#include "plansession.h"
+#include "page/planpage.h"
+#include "session/plansession.h"
 
 #include <QObject>
 #include <QStringList>

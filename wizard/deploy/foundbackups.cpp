@@ -1,9 +1,9 @@
 #include "deploy/foundbackups.h"
 
 #include "apply/restorehomes.h"
-#include "pagetable.h"
 #include "plan/planjson.h"
 #include "rollout/rolloutrecords.h"
+#include "steps/stepnames.h"
 #include "support/fileio.h"
 
 #include <QCoreApplication>
@@ -77,11 +77,11 @@ QString differenceOf(const QJsonObject &older, const QJsonObject &newer)
     QStringList titles;
     if (older.isEmpty() || newer.isEmpty())
         return {};
-    for (const PageEntry &page : pageTable()) {
+    for (const QString &step : stepIds()) {
         for (const QString &key : (older.keys() + newer.keys())) {
-            if (stepOf(key) == page.id && older[key] != newer[key] &&
-                !titles.contains(page.title()))
-                titles.append(page.title());
+            if (stepOf(key) == step && older[key] != newer[key] &&
+                !titles.contains(stepTitle(step)))
+                titles.append(stepTitle(step));
         }
     }
     return titles.join(u", "_s);

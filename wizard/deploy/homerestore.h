@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apply/restorehomes.h"
-#include "dialogs.h"
+#include "page/dialogs.h"
 
 #include <QFutureWatcher>
 #include <QObject>

@@ -1,7 +1,8 @@
 #pragma once
 
-#include "deploy/deploymentstate.h"
 #include "deploy/deploytarget.h"
+#include "deploy/rolloutmarker.h"
+#include "session/deploymentstate.h"
 
 #include <QFutureWatcher>
 

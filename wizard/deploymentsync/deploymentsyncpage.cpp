@@ -37,8 +37,9 @@ QStringList committers(const ClusterPlan &plan)
 
 DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     : PlanPage(session,
-               {stepTitle(), tr("Keeps deployed artifacts in sync on all nodes, through a "
-                                "Subversion (SVN) repository.")},
+               {stepTitle(u"deployment-synchronizer"_s),
+                tr("Keeps deployed artifacts in sync on all nodes, through a "
+                   "Subversion (SVN) repository.")},
                {u"deploymentSync"_s}),
       m_form(addForm())
 {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 namespace das {
 
@@ -16,7 +16,6 @@ class DeploymentSyncPage : public PlanPage {
 
 public:
     explicit DeploymentSyncPage(PlanSession &session);
-    static QString stepTitle() { return tr("Deployment synchronizer"); }
 
     StepStatus status() const override;
     bool focusWhere(const QString &where) override;

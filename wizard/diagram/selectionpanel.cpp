@@ -1,8 +1,8 @@
 #include "diagram/selectionpanel.h"
 
-#include "diagram/elidedlabel.h"
 #include "look/icons.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/stateicon.h"
 
 #include <QHBoxLayout>

@@ -41,7 +41,8 @@ qsizetype nodeIndexOf(const TopologyRow &row)
 } // namespace
 
 TopologyPage::TopologyPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(), tr("Review the cluster before you deploy it.")}, {}),
+    : PlanPage(session, {stepTitle(u"topology"_s), tr("Review the cluster before you deploy it.")},
+               {}),
       m_tests(ConnectionTests::of(session)),
       m_tools(new DiagramToolBar),
       m_views(new QStackedWidget),

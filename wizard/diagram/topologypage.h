@@ -4,7 +4,7 @@
 #include "diagram/diagramexport.h"
 #include "diagram/reportexport.h"
 #include "diagram/selectionpanel.h"
-#include "planpage.h"
+#include "page/planpage.h"
 #include "topology/topologystate.h"
 #include "topology/topologytable.h"
 
@@ -22,7 +22,6 @@ class TopologyPage : public PlanPage {
 
 public:
     explicit TopologyPage(PlanSession &session);
-    static QString stepTitle() { return tr("Topology"); }
 
     StepStatus status() const override;
     QString helpText() const override;

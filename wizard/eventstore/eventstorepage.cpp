@@ -31,7 +31,7 @@ constexpr qreal kDataFolderWidth = 21;
 } // namespace
 
 EventStorePage::EventStorePage(PlanSession &session)
-    : PlanPage(session, {stepTitle(), tr("Where the cluster stores events.")},
+    : PlanPage(session, {stepTitle(u"event-store"_s), tr("Where the cluster stores events.")},
                {u"eventStore"_s, u"hosts"_s}),
       m_form(addForm()),
       m_hosts(new HostsPanel(session)),

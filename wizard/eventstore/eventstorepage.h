@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 namespace das {
 
@@ -17,7 +17,6 @@ class EventStorePage : public PlanPage {
 
 public:
     explicit EventStorePage(PlanSession &session);
-    static QString stepTitle() { return tr("Event store"); }
 
     StepStatus status() const override;
     bool focusWhere(const QString &where) override;

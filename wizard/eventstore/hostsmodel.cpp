@@ -1,8 +1,8 @@
 #include "eventstore/hostsmodel.h"
 
 #include "eventstore/hadoophosts.h"
-#include "plansession.h"
 #include "profile/productprofile.h"
+#include "session/plansession.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "eventstore/hadoophosts.h"
 #include "eventstore/hostsmodel.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/emptystate.h"
 #include "widgets/plantable.h"

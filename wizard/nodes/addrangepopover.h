@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/nodeedits.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/popover.h"
 
 #include <QList>

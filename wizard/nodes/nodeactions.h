@@ -2,7 +2,7 @@
 
 #include "nodes/nodeedits.h"
 #include "nodes/pastednodes.h"
-#include "plansession.h"
+#include "session/plansession.h"
 
 #include <QAction>
 #include <QObject>

@@ -39,7 +39,8 @@ constexpr int kAdvancedTab = 2; ///< after those of NodeView
 
 NodesPage::NodesPage(PlanSession &session)
     : PlanPage(session,
-               {stepTitle(), tr("One row per node. Select several rows to change them together.")},
+               {stepTitle(u"nodes"_s),
+                tr("One row per node. Select several rows to change them together.")},
                QStringList(u"nodes"_s) + kAdvancedKeys),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 class QTabBar;
 class QToolButton;
@@ -23,7 +23,6 @@ class NodesPage : public PlanPage {
 
 public:
     explicit NodesPage(PlanSession &session);
-    static QString stepTitle() { return tr("Nodes and roles"); }
 
     StepStatus status() const override;
     QString helpText() const override;

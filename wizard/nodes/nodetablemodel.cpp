@@ -1,8 +1,8 @@
 #include "nodes/nodetablemodel.h"
 
-#include "derivedvalues.h"
 #include "nodes/nodeedits.h"
 #include "profile/ports.h"
+#include "session/derivedvalues.h"
 #include "widgets/fieldhelp.h"
 
 #include <QApplication>

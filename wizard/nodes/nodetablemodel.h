@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/nodecolumns.h"
-#include "plansession.h"
+#include "session/plansession.h"
 
 #include <QAbstractTableModel>
 #include <QHash>

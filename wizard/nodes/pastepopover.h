@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/pastednodes.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/popover.h"
 
 class QButtonGroup;

@@ -1,6 +1,6 @@
 #include "nodes/suggestions.h"
 
-#include "derivedvalues.h"
+#include "session/derivedvalues.h"
 #include "validate/ruletools.h"
 
 #include <QRegularExpression>

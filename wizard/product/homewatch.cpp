@@ -1,6 +1,6 @@
 #include "product/homewatch.h"
 
-#include "plansession.h"
+#include "session/plansession.h"
 
 #include <QFileInfo>
 #include <QStandardPaths>

@@ -1,7 +1,7 @@
 #include "product/jarbutton.h"
 
 #include "look/icons.h"
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QDesktopServices>
 #include <QFileInfo>

@@ -3,7 +3,7 @@
 #include "export/samplepackzip.h"
 #include "look/icons.h"
 #include "product/packview.h"
-#include "start/startplan.h"
+#include "session/startplan.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"

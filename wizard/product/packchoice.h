@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 #include "product/packinspection.h"
 
 #include <QFutureWatcher>

@@ -3,7 +3,7 @@
 #include "change/linediff.h"
 #include "document/secretvalues.h"
 #include "export/bundle.h"
-#include "plansession.h"
+#include "session/plansession.h"
 
 #include <QtConcurrentRun>
 

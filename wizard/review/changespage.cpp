@@ -1,12 +1,12 @@
 #include "review/changespage.h"
 
-#include "diagram/elidedlabel.h"
 #include "look/icons.h"
 #include "review/changetree.h"
 #include "review/changetreemodel.h"
 #include "review/diffview.h"
 #include "review/plannedchanges.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/emptystate.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/secondarylabel.h"
@@ -36,7 +36,7 @@ constexpr qreal kTreeWidth = 37;
 
 ChangesPage::ChangesPage(PlanSession &session)
     : PlanPage(session,
-               {stepTitle(),
+               {stepTitle(u"changes"_s),
                 tr("All changes to the files of the nodes. Nothing has been deployed yet.")},
                {}),
       m_changes(PlannedChanges::of(session)),

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QModelIndex>
 
@@ -26,7 +26,6 @@ class ChangesPage : public PlanPage {
 
 public:
     explicit ChangesPage(PlanSession &session);
-    static QString stepTitle() { return tr("Changes"); }
     ~ChangesPage() override;
 
     StepStatus status() const override;

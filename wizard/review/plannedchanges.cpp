@@ -2,7 +2,7 @@
 
 #include "change/computechanges.h"
 #include "plan/databases.h"
-#include "plansession.h"
+#include "session/plansession.h"
 
 namespace das {
 

@@ -1,12 +1,12 @@
 #include "runbook/runbookpage.h"
 
 #include "change/computechanges.h"
-#include "deploy/deploymentstate.h"
 #include "diagram/printing.h"
 #include "export/runbook.h"
-#include "recentplans.h"
 #include "runbook/commandblock.h"
 #include "runbook/steprow.h"
+#include "session/deploymentstate.h"
+#include "session/recentplans.h"
 #include "support/fileio.h"
 #include "widgets/controls.h"
 #include "widgets/panel.h"
@@ -39,7 +39,8 @@ QStringList idsOf(const QList<RunbookStep> &steps)
 } // namespace
 
 RunbookPage::RunbookPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(), tr("Steps to install and start the cluster.")}, {}),
+    : PlanPage(session, {stepTitle(u"next-steps"_s), tr("Steps to install and start the cluster.")},
+               {}),
       m_place(newLayout<QVBoxLayout>())
 {
     QPushButton *copy = addHeaderButton(u"copy"_s, tr("Copy &runbook"), u"copyRunbookButton"_s);

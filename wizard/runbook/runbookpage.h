@@ -1,7 +1,7 @@
 #pragma once
 
 #include "export/runbooksteps.h"
-#include "planpage.h"
+#include "page/planpage.h"
 
 class QPushButton;
 class QVBoxLayout;
@@ -18,7 +18,6 @@ class RunbookPage : public PlanPage {
 
 public:
     explicit RunbookPage(PlanSession &session);
-    static QString stepTitle() { return tr("Runbook"); }
 
     StepStatus status() const override;
     QString helpText() const override;

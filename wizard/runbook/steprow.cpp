@@ -1,11 +1,11 @@
 #include "runbook/steprow.h"
 
-#include "diagram/elidedlabel.h"
 #include "look/colours.h"
 #include "look/icons.h"
 #include "runbook/commandblock.h"
 #include "widgets/contentarea.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/secondarylabel.h"
 
 #include <QCheckBox>

@@ -1,6 +1,6 @@
 #include "start/importissues.h"
 
-#include "pagetable.h"
+#include "steps/stepnames.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
 #include "widgets/issuesview.h"

@@ -1,10 +1,10 @@
 #include "start/productchoice.h"
 
 #include "look/colours.h"
-#include "plansession.h"
 #include "product/packinspection.h"
 #include "profile/profilecatalog.h"
-#include "start/startplan.h"
+#include "session/plansession.h"
+#include "session/startplan.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 

@@ -2,7 +2,7 @@
 
 #include "look/colours.h"
 #include "look/grid.h"
-#include "recentplans.h"
+#include "session/recentplans.h"
 #include "widgets/controls.h"
 
 #include <QApplication>

@@ -2,13 +2,13 @@
 
 #include "product/packchoice.h"
 #include "profile/productprofile.h"
-#include "recentplans.h"
+#include "session/recentplans.h"
+#include "session/startplan.h"
 #include "start/importissues.h"
 #include "start/patternpicture.h"
 #include "start/productchoice.h"
 #include "start/readclusterpopover.h"
 #include "start/recentplanslist.h"
-#include "start/startplan.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -60,10 +60,10 @@ QString draggedZip(const QMimeData &data)
 } // namespace
 
 StartPage::StartPage(PlanSession &session)
-    : PlanPage(
-          session,
-          {stepTitle(), tr("Choose a product and a deployment pattern, or open an existing plan.")},
-          {u"source"_s, u"product"_s, u"pattern"_s}),
+    : PlanPage(session,
+               {stepTitle(u"start"_s),
+                tr("Choose a product and a deployment pattern, or open an existing plan.")},
+               {u"source"_s, u"product"_s, u"pattern"_s}),
       m_recent(new RecentPlans(this))
 {
     const Grid grid(this);

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "import/importhomes.h"
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QList>
 
@@ -28,7 +28,6 @@ class StartPage : public PlanPage {
 
 public:
     explicit StartPage(PlanSession &session);
-    static QString stepTitle() { return tr("Start"); }
 
     StepStatus status() const override;
     QString reasonNotReady() const override;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "pagetable.h"
+#include "steps/stepnames.h"
 #include "steps/stepstatus.h"
 
 #include <QAbstractListModel>

@@ -1,6 +1,6 @@
 #include "verify/causesview.h"
 
-#include "pagetable.h"
+#include "steps/stepnames.h"
 #include "verify/clusterstate.h"
 #include "widgets/controls.h"
 #include "widgets/issuepanel.h"
@@ -17,11 +17,6 @@ namespace {
 
 constexpr qsizetype kMaxCauses = 50; ///< more are not read one by one; the report has all
 constexpr qreal kMaxHeight = 12;
-
-QString titleOf(const QString &step)
-{
-    return std::ranges::find(pageTable(), step, &PageEntry::id)->title();
-}
 
 /// The issue as the window says it. `step`: where its cure is done; empty: not here.
 Issue shownIssue(const Cause &cause, QString &step)
@@ -40,7 +35,8 @@ Issue shownIssue(const Cause &cause, QString &step)
     shown.detail = row.place.isEmpty() ? row.detail : row.detail + u'\n' + row.place;
     shown.fix = {};
     if (!step.isEmpty())
-        shown.fix = {CausesView::tr("Go to %1").arg(titleOf(step)), [](ClusterPlan & /*plan*/) {}};
+        shown.fix = {CausesView::tr("Go to %1").arg(stepTitle(step)),
+                     [](ClusterPlan & /*plan*/) {}};
     return shown;
 }
 

@@ -1,8 +1,8 @@
 #include "verify/clusteraccess.h"
 
 #include "export/clientsteps.h"
-#include "plansession.h"
 #include "runbook/commandblock.h"
+#include "session/plansession.h"
 #include "widgets/controls.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"

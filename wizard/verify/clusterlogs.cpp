@@ -1,6 +1,6 @@
 #include "verify/clusterlogs.h"
 
-#include "plansession.h"
+#include "session/plansession.h"
 #include "verify/nodelog.h"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 #include "verify/fetchedlogs.h"
 
-#include "deploy/deploymentstate.h"
 #include "export/ansiblevars.h"
 #include "export/nodefiles.h"
-#include "plansession.h"
 #include "review/changesjob.h"
+#include "session/deploymentstate.h"
+#include "session/plansession.h"
 
 #include <QFileInfo>
 #include <QtConcurrent>

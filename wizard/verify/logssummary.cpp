@@ -1,7 +1,7 @@
 #include "verify/logssummary.h"
 
-#include "diagram/elidedlabel.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/screenreader.h"
 #include "widgets/stateicon.h"
 

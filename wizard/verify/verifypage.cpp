@@ -1,6 +1,5 @@
 #include "verify/verifypage.h"
 
-#include "diagram/elidedlabel.h"
 #include "runbook/commandblock.h"
 #include "support/fileio.h"
 #include "verify/causesview.h"
@@ -10,6 +9,7 @@
 #include "verify/logtablemodel.h"
 #include "verify/verdicttext.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/emptystate.h"
 #include "widgets/plantable.h"
 #include "widgets/statedelegate.h"
@@ -64,7 +64,9 @@ QString nodeNamedIn(const QString &path, const ClusterPlan &plan)
 
 VerifyPage::VerifyPage(PlanSession &session)
     : PlanPage(session,
-               {stepTitle(), tr("Verify in the logs that all nodes have joined the cluster.")}, {}),
+               {stepTitle(u"verify"_s),
+                tr("Verify in the logs that all nodes have joined the cluster.")},
+               {}),
       m_logs(new ClusterLogs(session, this)),
       m_model(new LogTableModel(this)),
       m_summary(new LogsSummary),

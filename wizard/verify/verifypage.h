@@ -1,6 +1,6 @@
 #pragma once
 
-#include "planpage.h"
+#include "page/planpage.h"
 
 class QPushButton;
 
@@ -21,7 +21,6 @@ class VerifyPage : public PlanPage {
 
 public:
     explicit VerifyPage(PlanSession &session);
-    static QString stepTitle() { return tr("Verify"); }
     ~VerifyPage() override;
 
     StepStatus status() const override;

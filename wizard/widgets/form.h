@@ -1,6 +1,6 @@
 #pragma once
 
-#include "plansession.h"
+#include "session/plansession.h"
 #include "widgets/formrow.h"
 
 #include <QList>

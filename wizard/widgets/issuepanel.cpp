@@ -1,10 +1,10 @@
 #include "widgets/issuepanel.h"
 
-#include "diagram/elidedlabel.h"
 #include "look/colours.h"
 #include "look/icons.h"
 #include "steps/stepstatus.h"
 #include "widgets/controls.h"
+#include "widgets/elidedlabel.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
 #include "widgets/whybutton.h"

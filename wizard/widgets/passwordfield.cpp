@@ -1,8 +1,8 @@
 #include "widgets/passwordfield.h"
 
 #include "look/icons.h"
-#include "plansession.h"
-#include "rememberedpasswords.h"
+#include "session/plansession.h"
+#include "session/rememberedpasswords.h"
 #include "widgets/fieldhelp.h"
 
 #include <QAction>

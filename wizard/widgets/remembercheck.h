@@ -1,6 +1,6 @@
 #pragma once
 
-#include "rememberedpasswords.h"
+#include "session/rememberedpasswords.h"
 
 #include <QCheckBox>
 

@@ -1,12 +1,12 @@
-#include "wizardactions.h"
+#include "window/wizardactions.h"
 
 #include "look/desktoplook.h"
-#include "planfiles.h"
-#include "planpage.h"
-#include "plansession.h"
-#include "setupwizard.h"
+#include "window/planfiles.h"
+#include "page/planpage.h"
+#include "session/plansession.h"
+#include "window/setupwizard.h"
 #include "support/languages.h"
-#include "wizardwindow.h"
+#include "window/wizardwindow.h"
 
 #include <QActionGroup>
 #include <QApplication>

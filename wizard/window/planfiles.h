@@ -1,8 +1,8 @@
 #pragma once
 
-#include "dialogs.h"
-#include "planrecovery.h"
-#include "recentplans.h"
+#include "page/dialogs.h"
+#include "session/planrecovery.h"
+#include "session/recentplans.h"
 
 #include <functional>
 

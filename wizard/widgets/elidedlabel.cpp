@@ -1,4 +1,4 @@
-#include "diagram/elidedlabel.h"
+#include "widgets/elidedlabel.h"
 
 #include "look/appstyle.h"
 #include "look/colours.h"

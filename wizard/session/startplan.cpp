@@ -1,6 +1,6 @@
-#include "start/startplan.h"
+#include "session/startplan.h"
 
-#include "derivedvalues.h"
+#include "session/derivedvalues.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 

@@ -1,7 +1,7 @@
-#include "wizardfooter.h"
+#include "window/wizardfooter.h"
 
 #include "look/icons.h"
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include <QPushButton>
 #include <QToolButton>

@@ -1,7 +1,7 @@
-#include "wizardwindow.h"
+#include "window/wizardwindow.h"
 
-#include "plansession.h"
-#include "setupwizard.h"
+#include "session/plansession.h"
+#include "window/setupwizard.h"
 #include "support/languages.h"
 
 #include <QApplication>

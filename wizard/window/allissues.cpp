@@ -1,9 +1,9 @@
-#include "allissues.h"
+#include "window/allissues.h"
 
-#include "planpage.h"
+#include "page/planpage.h"
 #include "widgets/controls.h"
 #include "widgets/issuesview.h"
-#include "wizardpages.h"
+#include "window/wizardpages.h"
 
 #include <QApplication>
 #include <QEvent>

@@ -1,4 +1,4 @@
-#include "derivedvalues.h"
+#include "session/derivedvalues.h"
 
 #include "plan/databases.h"
 #include "profile/profilecatalog.h"

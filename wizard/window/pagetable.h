@@ -1,5 +1,7 @@
 #pragma once
 
+#include "steps/stepnames.h"
+
 #include <QList>
 #include <QString>
 
@@ -10,8 +12,6 @@ namespace das {
 class PlanPage;
 class PlanSession;
 
-enum class StepSection : quint8 { Plan, Review, Deliver };
-
 /// One step of the wizard.
 struct PageEntry {
     QString id; ///< "nodes"; the page's objectName is "page-nodes"
@@ -20,14 +20,7 @@ struct PageEntry {
     std::function<PlanPage *(PlanSession &)> create;
 };
 
-/// Every page of the wizard, in order. A new page is one row here.
+/// Every page of the wizard, in order. A new page is a row here, and its title in steps/stepnames.cpp.
 const QList<PageEntry> &pageTable();
-
-/// A text for all front ends as the window says it: "das-setup diff" is "page Changes" here. `step`
-/// becomes the page that it names, if it names one.
-QString namingPages(QString text, QString *step = nullptr);
-
-/// "Plan", "Review" or "Deliver".
-QString sectionTitle(StepSection section);
 
 } // namespace das

@@ -1,7 +1,7 @@
-#include "planrecovery.h"
+#include "session/planrecovery.h"
 
 #include "plan/planjson.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "support/fileio.h"
 
 #include <QCoreApplication>

@@ -1,10 +1,8 @@
 #pragma once
 
-#include "dialogs.h"
-#include "plansession.h"
+#include "session/plansession.h"
 #include "rollout/rollout.h"
 
-#include <QLockFile>
 #include <QObject>
 
 namespace das {
@@ -35,22 +33,6 @@ private:
     PlanSession &m_session;
     QStringList m_homes; ///< that run
     QString m_sudoPassword;
-};
-
-/// Remembers that a deployment is under way here, so that the next start knows of one whose window
-/// ended before it.
-class RolloutMarker {
-public:
-    RolloutMarker();
-
-    void begin(const QString &planFile);
-    void end();
-    /// Says once what was left running, and what to do; `open` gets the plan's file if that is
-    /// wanted.
-    static void tellLeftBehind(Dialogs &dialogs, const std::function<void(const QString &)> &open);
-
-private:
-    QLockFile m_lock; ///< while the program lives that deploys
 };
 
 } // namespace das

@@ -1,7 +1,7 @@
-#include "rememberedpasswords.h"
+#include "session/rememberedpasswords.h"
 
 #include "keyring/keyringkeys.h"
-#include "plansession.h"
+#include "session/plansession.h"
 
 #include <QPointer>
 

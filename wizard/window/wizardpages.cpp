@@ -1,4 +1,4 @@
-#include "wizardpages.h"
+#include "window/wizardpages.h"
 
 #include "change/computechanges.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "pagetable.h"
-#include "planpage.h"
+#include "window/pagetable.h"
+#include "page/planpage.h"
 #include "steps/stepmodel.h"
 
 #include <QList>

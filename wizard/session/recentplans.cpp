@@ -1,4 +1,4 @@
-#include "recentplans.h"
+#include "session/recentplans.h"
 
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"

@@ -1,12 +1,12 @@
-#include "plansession.h"
+#include "session/plansession.h"
 
-#include "derivedvalues.h"
+#include "session/derivedvalues.h"
 #include "import/keptsnapshots.h"
 #include "plan/databases.h"
 #include "plan/planfields.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
-#include "recentplans.h"
+#include "session/recentplans.h"
 #include "support/fileio.h"
 #include "validate/validate.h"
 

@@ -1,4 +1,4 @@
-#include "planpage.h"
+#include "page/planpage.h"
 
 #include "connections/connectionpanel.h"
 #include "widgets/controls.h"

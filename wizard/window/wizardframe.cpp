@@ -1,4 +1,4 @@
-#include "wizardframe.h"
+#include "window/wizardframe.h"
 
 #include "look/colours.h"
 #include "look/grid.h"

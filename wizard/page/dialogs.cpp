@@ -1,4 +1,4 @@
-#include "dialogs.h"
+#include "page/dialogs.h"
 
 #include "widgets/reader.h"
 

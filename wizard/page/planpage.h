@@ -1,7 +1,8 @@
 #pragma once
 
-#include "dialogs.h"
-#include "plansession.h"
+#include "page/dialogs.h"
+#include "session/plansession.h"
+#include "steps/stepnames.h"
 #include "steps/stepstatus.h"
 
 #include <QWizardPage>
@@ -33,9 +34,9 @@ struct PageHeading {
 ///     class SparkPage : public PlanPage {
 ///         Q_OBJECT
 ///     public:
-///         static QString stepTitle() { return tr("Spark"); }
 ///         explicit SparkPage(PlanSession &session)
-///             : PlanPage(session, {stepTitle(), tr("What analyzers run on.")}, {u"spark"_s})
+///             : PlanPage(session, {stepTitle(u"spark"_s), tr("What analyzers run on.")},
+///                        {u"spark"_s})
 ///         {
 ///             m_form = addForm();                   // scrolls, never sideways
 ///             FormRow *row = m_form->addRow();

@@ -1,4 +1,4 @@
-#include "pagetable.h"
+#include "window/pagetable.h"
 
 #include "databases/databasespage.h"
 #include "deploy/deploypage.h"
@@ -11,10 +11,6 @@
 #include "start/startpage.h"
 #include "verify/verifypage.h"
 
-#include <QCoreApplication>
-
-#include <algorithm>
-
 namespace das {
 
 namespace {
@@ -22,7 +18,7 @@ namespace {
 template <typename Page>
 PageEntry entry(const QString &id, StepSection section)
 {
-    return {id, section, &Page::stepTitle,
+    return {id, section, [id] { return stepTitle(id); },
             [](PlanSession &session) -> PlanPage * { return new Page(session); }};
 }
 
@@ -43,37 +39,6 @@ const QList<PageEntry> &pageTable()
         entry<VerifyPage>(u"verify"_s, StepSection::Deliver),
     };
     return pages;
-}
-
-QString namingPages(QString text, QString *step)
-{
-    static const QList<std::pair<QString, QString>> verbs{
-        {u"das-setup diff"_s, u"changes"_s},
-        {u"das-setup apply"_s, u"write"_s},
-        {u"das-setup databases"_s, u"databases"_s}};
-    for (const auto &[verb, id] : verbs) {
-        if (!text.contains(verb))
-            continue;
-        const QString page = QCoreApplication::translate("das::PageTable", "the %1 page")
-                                 .arg(std::ranges::find(pageTable(), id, &PageEntry::id)->title());
-        text.replace(u'`' + verb + u'`', page).replace(verb, page);
-        if (step != nullptr)
-            *step = id;
-    }
-    return text;
-}
-
-QString sectionTitle(StepSection section)
-{
-    switch (section) {
-    case StepSection::Plan:
-        return QCoreApplication::translate("das::PageTable", "Plan");
-    case StepSection::Review:
-        return QCoreApplication::translate("das::PageTable", "Review");
-    case StepSection::Deliver:
-        break;
-    }
-    return QCoreApplication::translate("das::PageTable", "Run");
 }
 
 } // namespace das

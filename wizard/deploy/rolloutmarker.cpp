@@ -1,6 +1,6 @@
-#include "deploy/deploymentstate.h"
+#include "deploy/rolloutmarker.h"
 
-#include "rollout/rolloutrecords.h"
+#include "session/deploymentstate.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -11,8 +11,6 @@ namespace das {
 
 namespace {
 
-const QString kUserKey = u"rollout/user"_s;
-const QString kOwnerKey = u"rollout/owner"_s;
 const QString kRolloutUnderWayKey = u"rollout/underWay"_s;
 
 QString lockFile()
@@ -20,57 +18,7 @@ QString lockFile()
     return QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + u"/rollout.lock"_s;
 }
 
-QStringList homesOf(const ClusterPlan &plan)
-{
-    QStringList homes;
-    for (const NodePlan &node : plan.nodes)
-        homes.append(node.ip + u':' + node.home);
-    homes.sort();
-    return homes;
-}
-
 } // namespace
-
-DeploymentState &DeploymentState::of(PlanSession &session)
-{
-    auto *found = session.findChild<DeploymentState *>({}, Qt::FindDirectChildrenOnly);
-    return found != nullptr ? *found : *new DeploymentState(session);
-}
-
-DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_session(session)
-{
-    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::read);
-    read();
-}
-
-bool DeploymentState::isRunning() const
-{
-    return !m_homes.isEmpty() && m_homes == homesOf(m_session.plan());
-}
-
-RolloutAccess DeploymentState::access() const
-{
-    const QSettings settings;
-    return {.user = settings.value(kUserKey).toString(),
-            .owner = settings.value(kOwnerKey).toString(),
-            .sudoPassword = m_sudoPassword};
-}
-
-void DeploymentState::remember(const RolloutAccess &access)
-{
-    QSettings settings;
-    settings.setValue(kUserKey, access.user);
-    settings.setValue(kOwnerKey, access.owner);
-    m_sudoPassword = access.sudoPassword;
-}
-
-void DeploymentState::read()
-{
-    const QList<RolloutRecord> records = rolloutRecords(m_session.plan());
-    const bool isRunning = !records.isEmpty() && records.first().isRunning;
-    m_homes = isRunning ? homesOf(records.first().plan) : QStringList();
-    emit changed();
-}
 
 RolloutMarker::RolloutMarker() : m_lock(lockFile())
 {

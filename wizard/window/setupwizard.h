@@ -1,8 +1,8 @@
 #pragma once
 
-#include "dialogs.h"
-#include "pagetable.h"
-#include "plansession.h"
+#include "page/dialogs.h"
+#include "window/pagetable.h"
+#include "session/plansession.h"
 
 #include <QWizard>
 

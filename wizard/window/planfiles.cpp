@@ -1,7 +1,7 @@
-#include "planfiles.h"
+#include "window/planfiles.h"
 
-#include "plansession.h"
-#include "start/startplan.h"
+#include "session/plansession.h"
+#include "session/startplan.h"
 
 #include <QDropEvent>
 #include <QFileInfo>

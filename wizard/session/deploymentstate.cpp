@@ -1,0 +1,66 @@
+#include "session/deploymentstate.h"
+
+#include "rollout/rolloutrecords.h"
+
+#include <QSettings>
+
+namespace das {
+
+namespace {
+
+const QString kUserKey = u"rollout/user"_s;
+const QString kOwnerKey = u"rollout/owner"_s;
+
+QStringList homesOf(const ClusterPlan &plan)
+{
+    QStringList homes;
+    for (const NodePlan &node : plan.nodes)
+        homes.append(node.ip + u':' + node.home);
+    homes.sort();
+    return homes;
+}
+
+} // namespace
+
+DeploymentState &DeploymentState::of(PlanSession &session)
+{
+    auto *found = session.findChild<DeploymentState *>({}, Qt::FindDirectChildrenOnly);
+    return found != nullptr ? *found : *new DeploymentState(session);
+}
+
+DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_session(session)
+{
+    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::read);
+    read();
+}
+
+bool DeploymentState::isRunning() const
+{
+    return !m_homes.isEmpty() && m_homes == homesOf(m_session.plan());
+}
+
+RolloutAccess DeploymentState::access() const
+{
+    const QSettings settings;
+    return {.user = settings.value(kUserKey).toString(),
+            .owner = settings.value(kOwnerKey).toString(),
+            .sudoPassword = m_sudoPassword};
+}
+
+void DeploymentState::remember(const RolloutAccess &access)
+{
+    QSettings settings;
+    settings.setValue(kUserKey, access.user);
+    settings.setValue(kOwnerKey, access.owner);
+    m_sudoPassword = access.sudoPassword;
+}
+
+void DeploymentState::read()
+{
+    const QList<RolloutRecord> records = rolloutRecords(m_session.plan());
+    const bool isRunning = !records.isEmpty() && records.first().isRunning;
+    m_homes = isRunning ? homesOf(records.first().plan) : QStringList();
+    emit changed();
+}
+
+} // namespace das

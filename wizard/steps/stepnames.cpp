@@ -1,0 +1,80 @@
+#include "steps/stepnames.h"
+
+#include "support/literals.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <array>
+
+namespace das {
+
+namespace {
+
+struct StepName {
+    QLatin1StringView id;
+    const char *title;
+};
+constexpr std::array kStepNames{
+    StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Start")},
+    StepName{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases")},
+    StepName{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store")},
+    StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes and roles")},
+    StepName{"deployment-synchronizer"_L1,
+             QT_TRANSLATE_NOOP("das::StepNames", "Deployment synchronizer")},
+    StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology")},
+    StepName{"changes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Changes")},
+    StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
+    StepName{"next-steps"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Runbook")},
+    StepName{"verify"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Verify")},
+};
+
+} // namespace
+
+QStringList stepIds()
+{
+    QStringList ids;
+    for (const StepName &step : kStepNames)
+        ids.append(step.id);
+    return ids;
+}
+
+QString stepTitle(const QString &id)
+{
+    const auto *step = std::ranges::find(kStepNames, id, &StepName::id);
+    Q_ASSERT(step != kStepNames.end());
+    return QCoreApplication::translate("das::StepNames", step->title);
+}
+
+QString namingPages(QString text, QString *step)
+{
+    static const QList<std::pair<QString, QString>> verbs{
+        {u"das-setup diff"_s, u"changes"_s},
+        {u"das-setup apply"_s, u"write"_s},
+        {u"das-setup databases"_s, u"databases"_s}};
+    for (const auto &[verb, id] : verbs) {
+        if (!text.contains(verb))
+            continue;
+        const QString page =
+            QCoreApplication::translate("das::StepNames", "the %1 page").arg(stepTitle(id));
+        text.replace(u'`' + verb + u'`', page).replace(verb, page);
+        if (step != nullptr)
+            *step = id;
+    }
+    return text;
+}
+
+QString sectionTitle(StepSection section)
+{
+    switch (section) {
+    case StepSection::Plan:
+        return QCoreApplication::translate("das::StepNames", "Plan");
+    case StepSection::Review:
+        return QCoreApplication::translate("das::StepNames", "Review");
+    case StepSection::Deliver:
+        break;
+    }
+    return QCoreApplication::translate("das::StepNames", "Run");
+}
+
+} // namespace das
