@@ -1,7 +1,6 @@
 #!/bin/sh
 # What takes longer than packaging/test.sh, which has run before in this folder. Needs Debian 12.
-# Usage: sh packaging/check.sh [STEP...], by default: style servers startup pictures packages sanitizers fuzz threads lint
-# These fill the 90 minutes of CI on a slow machine. release.sh adds the others: cluster readme reproducible
+# Usage: sh packaging/check.sh [STEP...], by default those at the end of this file. release.sh adds: readme reproducible
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
@@ -47,28 +46,41 @@ readme() {
     sh packaging/tryreadme.sh trixie
 }
 
-# The long tests wait more than they work: they run beside the build, which takes what they leave.
+slow() { ctest --preset release -L slow -j 4; }
+
+build_with() { # PRESET TARGET
+    cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"
+}
+
 sanitizers() {
-    ctest --preset release -L slow -j 4 >build/release/long.log &
-    cmake --preset asan
-    nice cmake --build --preset asan
-    wait $! || { cat build/release/long.log; return 1; }
+    build_with asan all
     ctest --preset asan -LE "slow|broad" -j "$(nproc)"
 }
 
 fuzz() { sh packaging/fuzz.sh; }
 
 threads() {
-    cmake --preset tsan
-    cmake --build --preset tsan --target das_thread_tests
+    build_with tsan das_thread_tests
     ctest --preset tsan -j "$(nproc)" -L threads
 }
 
 # Linting everything takes longer than all of the rest: by hand, with packaging/tidy.sh alone.
 lint() { sh packaging/tidy.sh HEAD~3; }
 
-[ $# -gt 0 ] || set -- style servers startup pictures packages sanitizers fuzz threads lint
-for step; do
-    printf '\n== %s (%s)\n' "$step" "$(date +%T)"
-    "$step"
-done
+run() {
+    for step; do
+        printf '\n== %s (%s)\n' "$step" "$(date +%T)"
+        "$step"
+    done
+}
+
+if [ $# -gt 0 ]; then
+    run "$@"
+    exit
+fi
+run style startup
+# The next steps wait more than they work: the builds of later ones take what they leave.
+{ build_with asan all && build_with tsan das_thread_tests; } >build/ahead.log 2>&1 &
+run pictures packages servers cluster slow
+wait $! || { cat build/ahead.log; exit 1; }
+run sanitizers fuzz threads lint

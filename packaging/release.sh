@@ -10,4 +10,4 @@ if grep -c 'type="unfinished"' translations/*.ts | grep -v ':0$'; then
 fi
 sh packaging/check.sh readme
 sh packaging/package.sh
-sh packaging/check.sh reproducible cluster
+sh packaging/check.sh reproducible
