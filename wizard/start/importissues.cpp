@@ -40,6 +40,7 @@ ImportIssues::ImportIssues(QWidget *host)
       m_title(newHeading({})),
       m_counts(new SecondaryLabel),
       m_list(new IssuesView(u"readingList"_s, tr("Import results"))),
+      m_fix(newButton({}, u"readingFixButton"_s)),
       m_tabs(new QTabWidget),
       m_left(addSettings(u"leftSettingsTable"_s)),
       m_taken(addSettings(u"takenSettingsTable"_s))
@@ -52,9 +53,17 @@ ImportIssues::ImportIssues(QWidget *host)
     layout->addWidget(m_title);
     layout->addWidget(m_counts);
     layout->addWidget(m_list, 1);
+    layout->addWidget(m_fix, 0, Qt::AlignLeading);
     layout->addWidget(m_tabs, 1);
-    layout->addWidget(
-        new SecondaryLabel(tr("DAS Setup does not manage these settings and never changes them.")));
+    auto *unmanaged =
+        new SecondaryLabel(tr("DAS Setup does not manage these settings and never changes them."));
+    layout->addWidget(unmanaged);
+    connect(m_tabs, &QTabWidget::currentChanged, unmanaged,
+            [unmanaged](int tab) { unmanaged->setVisible(tab == 0); });
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ImportIssues::showFix);
+    connect(m_fix, &QPushButton::clicked, this,
+            [this] { emit fixRequested(Issue(m_issues[m_list->currentIndex().row()])); });
     layout->addLayout(buildFooter());
     connect(m_list, &IssuesView::chosen, this, [this](const QString &where) {
         closeAndReturnFocus();
@@ -106,8 +115,14 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
         issue.fix.label = namingPages(issue.fix.label);
         rows.append(rowOf(issue));
     }
+    m_issues = cluster.issues;
+    QSizePolicy policy = m_fix->sizePolicy(); // the list must not jump from row to row
+    policy.setRetainSizeWhenHidden(
+        std::ranges::any_of(m_issues, [](const Issue &issue) { return bool(issue.fix.apply); }));
+    m_fix->setSizePolicy(policy);
     m_list->setRows(rows);
     m_list->selectFirst();
+    showFix();
     m_list->setVisible(!rows.isEmpty());
     QList<HomeSetting> left;
     QList<HomeSetting> taken;
@@ -119,6 +134,13 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_tabs->setTabText(1, tr("Imported (%1)").arg(taken.size()));
     m_tabs->setCurrentIndex(left.isEmpty() ? 1 : 0);
     openAt(anchor, Grid(this).x(kTableWidth));
+}
+
+void ImportIssues::showFix()
+{
+    const Fix fix = m_issues.value(m_list->currentIndex().row()).fix;
+    setFixLabel(*m_fix, fix.label);
+    m_fix->setVisible(bool(fix.apply));
 }
 
 void ImportIssues::copyAll() const

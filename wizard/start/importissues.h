@@ -4,6 +4,7 @@
 #include "widgets/popover.h"
 
 class QLabel;
+class QPushButton;
 class QTabWidget;
 
 namespace das {
@@ -28,16 +29,20 @@ public:
 signals:
     /// The user wants to see the field of that key of the plan.
     void activated(const QString &where);
+    void fixRequested(const das::Issue &issue);
     void topologyRequested();
 
 private:
     QLayout *buildFooter();
     RowsModel<HomeSetting> *addSettings(const QString &objectName);
     void copyAll() const;
+    void showFix();
 
     QLabel *m_title;
     QLabel *m_counts;
     IssuesView *m_list;
+    QList<Issue> m_issues; ///< one for each of its rows
+    QPushButton *m_fix;
     QTabWidget *m_tabs;
     RowsModel<HomeSetting> *m_left;
     RowsModel<HomeSetting> *m_taken;

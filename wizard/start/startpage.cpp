@@ -319,10 +319,26 @@ void StartPage::showIssues()
     if (m_issues == nullptr) {
         m_issues = new ImportIssues(window());
         connect(m_issues, &ImportIssues::activated, this, &StartPage::goToRequested);
+        connect(m_issues, &ImportIssues::fixRequested, this, &StartPage::fix);
         connect(m_issues, &ImportIssues::topologyRequested, this,
                 [this] { emit stepRequested(u"topology"_s); });
     }
     m_issues->openFor(*m_cluster, m_issuesButton);
+}
+
+/// As the plan has that issue now: it may have changed since the import.
+void StartPage::fix(const Issue &issue)
+{
+    const auto isSame = [&issue](const Issue &other) {
+        return other.id == issue.id && other.where == issue.where;
+    };
+    const QList<Issue> issues = session().issues();
+    if (const auto present = std::ranges::find_if(issues, isSame); present != issues.end())
+        session().applyFix(*present);
+    m_cluster->issues.removeIf(isSame);
+    m_issues->closeAndReturnFocus();
+    showReading();
+    showIssues();
 }
 
 void StartPage::loadRecentPlans()

@@ -52,6 +52,7 @@ private:
     void begin(const ImportedCluster &cluster);
     void showReading();
     void showIssues();
+    void fix(const Issue &issue);
 
     PackChoice *m_pack = nullptr;
     ProductChoice *m_product = nullptr;
