@@ -167,7 +167,7 @@ void EventStorePage::addHBaseRows()
         {tr("HBase ma&ster"), u"hbaseMasterEdit"_s, u"eventStore/hbaseMaster"_s,
          tr("change of the HBase master"),
          tr("Sets hbase.master in analytics-datasources.xml: host and port of the master."),
-         kHostWidth});
+         kHostWidth, u"hbase1:60000"_s});
     m_hdfsRow = m_form->addRow();
     m_hdfsRow->addLine({tr("HDFS NameNod&e"), u"hdfsEdit"_s, u"eventStore/hdfs"_s,
                         tr("change of the HDFS address"),

@@ -77,7 +77,8 @@ private:
 /// Further titles that people give their columns.
 constexpr std::array kTitles{
     std::pair{"name"_L1, NodeColumn::Id}, std::pair{"ip address"_L1, NodeColumn::Address},
-    std::pair{"hostname"_L1, NodeColumn::HostName}, std::pair{"offset"_L1, NodeColumn::Offset}};
+    std::pair{"host"_L1, NodeColumn::Address}, std::pair{"hostname"_L1, NodeColumn::HostName},
+    std::pair{"offset"_L1, NodeColumn::Offset}};
 
 std::optional<PasteTarget> goalNamed(const QString &title)
 {
