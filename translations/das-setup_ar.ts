@@ -6917,138 +6917,154 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>مقارنة الخطة باللقطات أو بمجلدات التثبيت على هذا الجهاز أو بالملفات الأصلية. رمز الخروج 1: توجد اختلافات.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>جرى التخطي؛ يجيب %1 عن السؤال: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا مضيفين آخرين في العنقود لتسجيل الدخول إليهم.</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى مضيف آخر في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى مضيفين اثنين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفًا آخر في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيف آخر في العنقود؟</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور sudo على %1</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>جرى التخطي: يحتاج %1 إلى كلمة مرور sudo أو إلى مستخدم SSH آخر</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST لإحدى العقد، أو مجلدات التثبيت أو اللقطات لكل العقد</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>تسجيل الدخول إلى الأعضاء الآخرين دون سؤال</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>طباعة سكربت ينشئ لقطة على عقدة</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتوي اللقطة على الإعدادات دون كلمات المرور. يقرؤها الأمر `das-setup import`.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: يحتاج %2 إلى كلمات مرور ليست في اللقطة؛ شغّل `das-setup apply` على العقدة</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>تأخذ %1 إعدادات %2 التي ليست ملفاتها على هذا الجهاز؛ انشر عبر SSH أو أدخل لقطة من %2</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>كما في %1</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يُنسخ %1 لأن أدوار %2 مختلفة</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>تحتاج %1 إلى كلمات المرور ومخازن المفاتيح من %2؛ انشر عبر SSH أو أنشئ لقطتها بالأمر snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 مثبّتة بالفعل؛ أنشئ الرزم دون الحزمة الكاملة</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 لا تعمل</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>انشر الخطة لتشغيلها</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>اللقطة ناقصة أو جرى تعديلها؛ أنشئها من جديد</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>يحتوي على عدة خوادم؛ مرّر إلى snapshot.sh مجلد أحدها</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>فقدت %1 إعداداتها؛ اختر العقدة التي تأخذ منها الإعدادات (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 عقدة جديدة؛ اختر حزمة المنتج</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُستورد العضو %1</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد الاستيراد وأدخل عنوانه أيضًا</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُستورد أي عقدة</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يرسل لقطة في الوقت المحدد</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يشغّل خوادم من عدة عناقيد؛ أدخل أحدها: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>لم يُعثر على أي خادم من هذا العنقود</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>تأخذ %1 إعدادات %2، وهي ليست عقدة أخرى</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>ستبدأ %1 من الملفات الأصلية</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>ستنقصها مخازن المفاتيح ومخازن المستخدمين وملفات jar الموجودة في العقد الأخرى.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أخذ إعدادات %1</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>اجعل كل عقدة جديدة تأخذ إعدادات عقدة قيد التشغيل (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>لا يمكن تخطي %1: تأخذ عقدة جديدة إعداداتها</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>تتوقف</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>يُعاد تشغيلها مع كل العقد الأخرى لأن كلمة مرور قاعدة البيانات تتغير</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 على مضيف آخر هو %2؛ انشر عبر SSH أو أنشئ رزمًا</translation>
     </message>
 </context>
 <context>
@@ -7704,10 +7720,6 @@ before: %2</source>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>التغييرات</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>تجري المقارنة</translation>
     </message>
@@ -7825,7 +7837,7 @@ before: %2</source>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>كل التغييرات في ملفات العقد. لم يُنشر شيء بعد.</translation>
     </message>
 </context>
 <context>
@@ -8535,10 +8547,6 @@ before: %2</source>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>مزامن النشر</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>ما يُنشر على عقدة يصل إلى العقد الأخرى عبر مستودع Subversion.</translation>
     </message>
@@ -8825,10 +8833,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>مخزن الأحداث</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>حيث تضع المستقبِلات الأحداث التي تقرؤها المحلِّلات والمفهرِسات.</translation>
@@ -10242,11 +10246,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>مصدر الإعدادات</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>لعقدة جديدة أو مفقودة: العقدة التي تأخذ منها الإعدادات ومخازن المفاتيح وملفات jar.</translation>
     </message>
 </context>
 <context>
@@ -10273,10 +10277,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>العقد والأدوار</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>صف لكل عقدة. حدد عدة صفوف لتغييرها معًا.</translation>
@@ -10484,25 +10484,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>ا&amp;ستخدام %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>التخطيط</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>المراجعة</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>التنفيذ</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>صفحة %1</translation>
     </message>
 </context>
 <context>
@@ -10896,69 +10877,69 @@ before: %2</source>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يغيّر DAS Setup شيئًا على العقد ولا يستورد كلمات المرور.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>أو أضف مجلد التثبيت لكل عقدة. يمكنك أيضًا إفلات المجلدات أو اللقطات هنا.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>مستخدم SSH وعنوان عقدة واحدة. يعثر DAS Setup على البقية. إذا كان خادمها متوقفًا، فأضف المجلد: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة مرور sudo</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">ما يطلبه sudo على العقد. تُحفظ في الذاكرة فقط.</translation>
+        <translation>كلمة مرور sudo على العقد. لا تُحفظ.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;عقدة واحدة، عبر SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;تخطي</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل كلمة مرور sudo على %1.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>يعرف SSH كل المضيفين.</numerusform>
-            <numerusform>لا يعرف SSH هذا المضيف بعد. هل تثق به؟</numerusform>
-            <numerusform>لا يعرف SSH هذين المضيفين بعد. هل تثق بهما؟</numerusform>
-            <numerusform>لا يعرف SSH %n مضيفين بعد. هل تثق بهم؟</numerusform>
-            <numerusform>لا يعرف SSH %n مضيفًا بعد. هل تثق بهم؟</numerusform>
-            <numerusform>لا يعرف SSH %n مضيف بعد. هل تثق بهم؟</numerusform>
+        <translation>
+            <numerusform>لا مفاتيح مضيف مجهولة.</numerusform>
+            <numerusform>مفتاح مضيف مجهول واحد. هل تثق به؟</numerusform>
+            <numerusform>مفتاحا مضيف مجهولان. هل تثق بهما؟</numerusform>
+            <numerusform>%n مفاتيح مضيف مجهولة. هل تثق بها؟</numerusform>
+            <numerusform>%n مفتاح مضيف مجهولًا. هل تثق بها؟</numerusform>
+            <numerusform>%n مفتاح مضيف مجهول. هل تثق بها؟</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>لا مضيفين آخرين في العنقود لتسجيل الدخول إليهم.</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى مضيف آخر في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى مضيفين اثنين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفين آخرين في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيفًا آخر في العنقود؟</numerusform>
+            <numerusform>هل تريد تسجيل الدخول إلى %n مضيف آخر في العنقود؟</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل USER@HOST أو أضف مجلد تثبيت واحدًا لكل عقدة.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>وثوق</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>تسجيل الدخول</translation>
     </message>
 </context>
 <context>
@@ -11411,10 +11392,6 @@ before: %2</source>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>دليل التشغيل</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>نسخ دليل التشغيل كاملًا</translation>
     </message>
@@ -11761,10 +11738,6 @@ before: %2</source>
         <translation>أي عدد من العقد وأي مزيج من الأدوار.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>البداية</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>تعبئة &amp;قيم نموذجية (7 عقد)</translation>
     </message>
@@ -11859,6 +11832,65 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>البداية</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>مخزن الأحداث</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>العقد والأدوار</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>مزامن النشر</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>البنية</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>التغييرات</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>نشر</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>دليل التشغيل</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>التحقق</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>صفحة %1</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>التخطيط</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>المراجعة</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>التنفيذ</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11924,10 +11956,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>البنية</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>راجع العنقود قبل نشره.</translation>
@@ -12070,10 +12098,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>التحقق</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>هل تشكّل العقد التي بدأت عنقودًا واحدًا، بحسب سجلاتها.</translation>

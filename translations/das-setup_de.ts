@@ -6897,134 +6897,150 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Vergleicht den Plan mit den Snapshots, den Installationsverzeichnissen auf diesem Rechner oder den ursprünglichen Dateien. Exit-Code 1: Es gibt Unterschiede.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Übersprungen; %1 beantwortet die Frage: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Bei %n weiteren Host des Clusters anmelden?</numerusform>
+            <numerusform>Bei %n weiteren Hosts des Clusters anmelden?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort für sudo auf %1</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>Übersprungen: %1 braucht ein Passwort für sudo oder einen anderen SSH-Benutzer</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST eines Knotens oder die Installationsverzeichnisse oder Snapshots aller Knoten</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Meldet sich ohne Nachfrage bei den anderen Mitgliedern an</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Skript ausgeben, das auf einem Knoten einen Snapshot erstellt</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot enthält die Konfiguration ohne Passwörter. `das-setup import` liest ihn.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 braucht Passwörter, die im Snapshot fehlen; führen Sie `das-setup apply` auf dem Knoten aus</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 übernimmt die Einstellungen von %2, dessen Dateien nicht auf diesem Rechner liegen; stellen Sie über SSH bereit, oder geben Sie einen Snapshot von %2 an</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Wie auf %1</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wird nicht kopiert, weil %2 andere Rollen hat</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 braucht die Passwörter und Keystores von %2; stellen Sie über SSH bereit, oder erstellen Sie dessen Snapshot mit snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist bereits installiert; erstellen Sie Bundles ohne das vollständige Pack</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 läuft nicht</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Stellen Sie den Plan bereit, um ihn zu starten</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>der Snapshot ist unvollständig oder wurde bearbeitet; erstellen Sie ihn neu</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>enthält mehrere Server; übergeben Sie snapshot.sh das Verzeichnis eines davon</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat seine Konfiguration verloren; wählen Sie den Knoten, dessen Einstellungen er übernimmt (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist ein neuer Knoten; wählen Sie ein Produkt-Pack</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Mitglied %1 wurde nicht importiert</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>Importieren Sie erneut, und geben Sie auch seine Adresse an</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>kein Knoten wurde importiert</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>hat nicht rechtzeitig einen Snapshot gesendet</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>betreibt Server mehrerer Cluster; geben Sie einen davon an: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>kein Server dieses Clusters wurde gefunden</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 übernimmt die Einstellungen von %2, aber das ist kein anderer Knoten</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 würde mit den ursprünglichen Dateien beginnen</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ihm würden die Keystores, User Stores und JARs der anderen fehlen.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen von %1 übernehmen</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Lassen Sie jeden neuen Knoten die Einstellungen eines laufenden Knotens übernehmen (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>%1 kann nicht übersprungen werden: Ein neuer Knoten übernimmt seine Einstellungen</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>stoppt</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>startet zusammen mit allen anderen neu, weil sich das Datenbankpasswort ändert</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 liegt auf einem anderen Host, %2; stellen Sie über SSH bereit, oder erstellen Sie Bundles</translation>
     </message>
 </context>
 <context>
@@ -7620,10 +7636,6 @@ vorher: %2</translation>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>Vergleich läuft</translation>
     </message>
@@ -7741,7 +7753,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Änderungen an den Dateien der Knoten. Noch wurde nichts bereitgestellt.</translation>
     </message>
 </context>
 <context>
@@ -8411,10 +8423,6 @@ vorher: %2</translation>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Deployment Synchronizer</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>Hält bereitgestellte Artefakte über ein Subversion-Repository auf allen Knoten gleich.</translation>
     </message>
@@ -8701,10 +8709,6 @@ vorher: %2</translation>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>Event Store</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>Hier legen Receiver die Events ab, die Analyzer und Indexer lesen.</translation>
@@ -9982,11 +9986,11 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>Einstellungen von</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>Für einen neuen oder verlorenen Knoten: der Knoten, dessen Konfiguration, Keystores und JARs er erhält.</translation>
     </message>
 </context>
 <context>
@@ -10013,10 +10017,6 @@ vorher: %2</translation>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>Knoten und Rollen</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>Eine Zeile pro Knoten. Wählen Sie mehrere Zeilen aus, um sie gemeinsam zu ändern.</translation>
@@ -10220,25 +10220,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 &amp;verwenden</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>Planen</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Kontrollieren</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Ausführen</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>Seite „%1“</translation>
     </message>
 </context>
 <context>
@@ -10616,61 +10597,61 @@ vorher: %2</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup ändert nichts auf den Knoten und importiert keine Passwörter.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Oder fügen Sie das Installationsverzeichnis jedes Knotens hinzu. Sie können auch Ordner oder Snapshots hierher ziehen.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>Der SSH-Benutzer und die Adresse eines Knotens. DAS Setup findet die anderen. Ist sein Server gestoppt, hängen Sie das Verzeichnis an: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort für sudo</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">Was sudo auf den Knoten verlangt. Es bleibt nur im Arbeitsspeicher.</translation>
+        <translation>Das sudo-Passwort auf den Knoten. Es wird nicht gespeichert.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein &amp;Knoten, über SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>Über&amp;springen</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie das Passwort für sudo auf %1 ein.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>%n Host ist SSH noch nicht bekannt. Vertrauen Sie ihm?</numerusform>
-            <numerusform>%n Hosts sind SSH noch nicht bekannt. Vertrauen Sie ihnen?</numerusform>
+        <translation>
+            <numerusform>%n unbekannter Hostschlüssel. Ihm vertrauen?</numerusform>
+            <numerusform>%n unbekannte Hostschlüssel. Ihnen vertrauen?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Bei %n weiteren Host des Clusters anmelden?</numerusform>
+            <numerusform>Bei %n weiteren Hosts des Clusters anmelden?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie USER@HOST ein, oder fügen Sie je Knoten ein Installationsverzeichnis hinzu.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>Vertrauen</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Anmelden</translation>
     </message>
 </context>
 <context>
@@ -11079,10 +11060,6 @@ vorher: %2</translation>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>Das ganze Runbook kopieren</translation>
     </message>
@@ -11429,10 +11406,6 @@ vorher: %2</translation>
         <translation>Beliebig viele Knoten, beliebige Rollen.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Start</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>Beis&amp;pielwerte eintragen (7 Knoten)</translation>
     </message>
@@ -11523,6 +11496,65 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>Start</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>Datenbanken</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>Event Store</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>Knoten und Rollen</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Deployment Synchronizer</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>Topologie</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Bereitstellen</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>Seite „%1“</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planen</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Kontrollieren</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Ausführen</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11580,10 +11612,6 @@ vorher: %2</translation>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>Topologie</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>Prüfen Sie den Cluster, bevor Sie ihn bereitstellen.</translation>
@@ -11714,10 +11742,6 @@ vorher: %2</translation>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>Prüfen</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>Ob die gestarteten Knoten einen Cluster bilden, wie ihre Logs es zeigen.</translation>

@@ -40,9 +40,9 @@
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Sign in to %n more host of the cluster?</numerusform>
+            <numerusform>Sign in to %n more hosts of the cluster?</numerusform>
         </translation>
     </message>
 </context>
@@ -573,16 +573,16 @@
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
+        <translation>
             <numerusform>%n unknown host key. Trust it?</numerusform>
             <numerusform>%n unknown host keys. Trust them?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Sign in to %n more host of the cluster?</numerusform>
+            <numerusform>Sign in to %n more hosts of the cluster?</numerusform>
         </translation>
     </message>
 </context>

@@ -6897,134 +6897,150 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compara el plan con las instantáneas, las carpetas de instalación de este equipo o los archivos originales. Código de salida 1: hay diferencias.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Omitido; %1 responde a la pregunta: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>¿Iniciar sesión en %n host más del clúster?</numerusform>
+            <numerusform>¿Iniciar sesión en %n hosts más del clúster?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña de sudo en %1</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>Omitido: %1 necesita una contraseña de sudo u otro usuario de SSH</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST de un nodo, o las carpetas de instalación o instantáneas de todos los nodos</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Inicia sesión en los demás miembros sin preguntar</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>Muestra un script que crea una instantánea en un nodo</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Una instantánea contiene la configuración sin contraseñas. `das-setup import` la lee.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 necesita contraseñas que faltan en su instantánea; ejecute `das-setup apply` en el nodo</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 toma los ajustes de %2, cuyos archivos no están en este equipo; despliegue por SSH o indique una instantánea de %2</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Como en %1</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no se copia porque %2 tiene otros roles</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 necesita las contraseñas y los almacenes de claves de %2; despliegue por SSH o cree su instantánea con snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ya está instalado; cree paquetes sin la distribución completa</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 no está en ejecución</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Despliegue el plan para iniciarlo</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>la instantánea está incompleta o se editó; créela de nuevo</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>contiene varios servidores; indique a snapshot.sh la carpeta de uno</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ha perdido su configuración; elija el nodo del que toma los ajustes (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 es un nodo nuevo; elija una distribución del producto</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>No se importó el miembro %1</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>Importe de nuevo e indique también su dirección</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>no se importó ningún nodo</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>no envió ninguna instantánea a tiempo</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ejecuta servidores de varios clústeres; indique uno de ellos: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>no se encontró ningún servidor de este clúster</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 toma los ajustes de %2, que no es otro nodo</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 partiría de los archivos originales</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Le faltarían los almacenes de claves, los almacenes de usuarios y los jar de los demás.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Tomar los ajustes de %1</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Haga que cada nodo nuevo tome los ajustes de un nodo en ejecución (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>No se puede omitir %1: un nodo nuevo toma sus ajustes</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>se detiene</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>se reinicia junto con todos los demás porque cambia la contraseña de la base de datos</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 está en otro host, %2; despliegue por SSH o cree paquetes</translation>
     </message>
 </context>
 <context>
@@ -7620,10 +7636,6 @@ antes: %2</translation>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>Cambios</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>Comparando</translation>
     </message>
@@ -7741,7 +7753,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los cambios en los archivos de los nodos. Aún no se ha desplegado nada.</translation>
     </message>
 </context>
 <context>
@@ -8411,10 +8423,6 @@ antes: %2</translation>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de despliegue</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>Lo que se despliega en un nodo llega a los demás por un repositorio de Subversion.</translation>
     </message>
@@ -8701,10 +8709,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>Almacén de eventos</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>Donde los receptores ponen los eventos que leen analizadores e indexadores.</translation>
@@ -9982,11 +9986,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>Ajustes de</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para un nodo nuevo o perdido: el nodo del que recibe la configuración, los almacenes de claves y los jar.</translation>
     </message>
 </context>
 <context>
@@ -10013,10 +10017,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>Nodos y roles</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>Una fila por nodo. Seleccione varias filas para cambiarlas juntas.</translation>
@@ -10220,25 +10220,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>Plan</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Revisión</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Ejecutar</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>página %1</translation>
     </message>
 </context>
 <context>
@@ -10616,61 +10597,61 @@ antes: %2</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup no cambia nada en los nodos ni importa contraseñas.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>O añada la carpeta de instalación de cada nodo. También puede soltar aquí carpetas o instantáneas.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario de SSH y la dirección de un nodo. DAS Setup encuentra los demás. Si su servidor está detenido, añada la carpeta: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Contraseña de sudo</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">La que pide sudo en los nodos. Solo se guarda en memoria.</translation>
+        <translation>La contraseña de sudo en los nodos. No se guarda.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Un &amp;nodo, por SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Omitir</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Indique la contraseña de sudo en %1.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>SSH aún no conoce %n host. ¿Confiar en él?</numerusform>
-            <numerusform>SSH aún no conoce %n hosts. ¿Confiar en ellos?</numerusform>
+        <translation>
+            <numerusform>%n clave de host desconocida. ¿Confiar en ella?</numerusform>
+            <numerusform>%n claves de host desconocidas. ¿Confiar en ellas?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>¿Iniciar sesión en %n host más del clúster?</numerusform>
+            <numerusform>¿Iniciar sesión en %n hosts más del clúster?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Indique USER@HOST o añada una carpeta de instalación por nodo.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>Confiar</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Iniciar sesión</translation>
     </message>
 </context>
 <context>
@@ -11079,10 +11060,6 @@ antes: %2</translation>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>Copiar el runbook completo</translation>
     </message>
@@ -11429,10 +11406,6 @@ antes: %2</translation>
         <translation>Cualquier número de nodos y cualquier combinación de roles.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Inicio</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>R&amp;ellenar con valores de ejemplo (7 nodos)</translation>
     </message>
@@ -11523,6 +11496,65 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>Inicio</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>Bases de datos</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>Almacén de eventos</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>Nodos y roles</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Sincronizador de despliegue</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>Topología</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Cambios</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Desplegar</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Verificar</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>página %1</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Plan</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Revisión</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Ejecutar</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11580,10 +11612,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>Topología</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>Revise el clúster antes de desplegarlo.</translation>
@@ -11714,10 +11742,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>Verificar</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>Si los nodos arrancados forman un mismo clúster, según sus logs.</translation>

@@ -6897,134 +6897,150 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compare le plan aux instantanés, aux dossiers d’installation de cette machine ou aux fichiers d’origine. Code de sortie 1 : il y a des différences.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Ignoré ; %1 répond à la question : %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Se connecter à %n autre hôte du cluster ?</numerusform>
+            <numerusform>Se connecter à %n autres hôtes du cluster ?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Mot de passe de sudo sur %1</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>Ignoré : %1 nécessite un mot de passe de sudo ou un autre utilisateur SSH</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST d’un nœud, ou les dossiers d’installation ou instantanés de tous les nœuds</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Se connecter aux autres membres sans demander</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>Afficher un script qui crée un instantané sur un nœud</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un instantané contient la configuration sans les mots de passe. `das-setup import` le lit.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 : %2 nécessite des mots de passe absents de son instantané ; exécutez `das-setup apply` sur le nœud</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 reprend les réglages de %2, dont les fichiers ne sont pas sur cette machine ; déployez par SSH ou indiquez un instantané de %2</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Comme sur %1</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 n’est pas copié, car %2 a d’autres rôles</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nécessite les mots de passe et les magasins de clés de %2 ; déployez par SSH ou créez son instantané avec snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 est déjà installé ; créez des archives sans le pack complet</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 n’est pas en cours d’exécution</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Déployez le plan pour le démarrer</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>l’instantané est incomplet ou a été modifié ; recréez-le</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>contient plusieurs serveurs ; indiquez à snapshot.sh le dossier de l’un d’eux</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 a perdu sa configuration ; choisissez le nœud dont il reprend les réglages (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 est un nouveau nœud ; choisissez un pack du produit</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>Le membre %1 n’a pas été importé</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>Importez à nouveau en indiquant aussi son adresse</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>aucun nœud n’a été importé</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>n’a pas envoyé d’instantané à temps</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>exécute des serveurs de plusieurs clusters ; indiquez l’un d’eux : %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>aucun serveur de ce cluster n’a été trouvé</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 reprend les réglages de %2, qui n’est pas un autre nœud</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 partirait des fichiers d’origine</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Il lui manquerait les magasins de clés, les magasins d’utilisateurs et les jar des autres.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Reprendre les réglages de %1</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Faites reprendre à chaque nouveau nœud les réglages d’un nœud en cours d’exécution (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>%1 ne peut pas être ignoré : un nouveau nœud reprend ses réglages</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>s’arrête</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>redémarre en même temps que tous les autres, car le mot de passe de la base de données change</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 est sur un autre hôte, %2 ; déployez par SSH ou créez des archives</translation>
     </message>
 </context>
 <context>
@@ -7620,10 +7636,6 @@ avant&#xa0;: %2</translation>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>Modifications</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>Comparaison</translation>
     </message>
@@ -7741,7 +7753,7 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Toutes les modifications des fichiers des nœuds. Rien n’a encore été déployé.</translation>
     </message>
 </context>
 <context>
@@ -8411,10 +8423,6 @@ avant&#xa0;: %2</translation>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Synchroniseur de déploiement</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>Ce qui est déployé sur un nœud parvient aux autres par un dépôt Subversion.</translation>
     </message>
@@ -8701,10 +8709,6 @@ avant&#xa0;: %2</translation>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>Magasin d’événements</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>Où les récepteurs placent les événements que lisent analyseurs et indexeurs.</translation>
@@ -9982,11 +9986,11 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>Réglages de</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>Pour un nœud nouveau ou perdu : le nœud dont il reçoit la configuration, les magasins de clés et les jar.</translation>
     </message>
 </context>
 <context>
@@ -10013,10 +10017,6 @@ avant&#xa0;: %2</translation>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>Nœuds et rôles</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>Une ligne par nœud. Sélectionnez plusieurs lignes pour les modifier ensemble.</translation>
@@ -10220,25 +10220,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Utiliser %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>Plan</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Contrôle</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Exécuter</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>la page %1</translation>
     </message>
 </context>
 <context>
@@ -10616,61 +10597,61 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup ne modifie rien sur les nœuds et n’importe pas les mots de passe.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ou ajoutez le dossier d’installation de chaque nœud. Vous pouvez aussi déposer ici des dossiers ou des instantanés.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>L’utilisateur SSH et l’adresse d’un nœud. DAS Setup trouve les autres. Si son serveur est arrêté, ajoutez le dossier : admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Mot de passe de sudo</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">Ce que sudo demande sur les nœuds. Il est gardé uniquement en mémoire.</translation>
+        <translation>Le mot de passe de sudo sur les nœuds. Il n’est pas enregistré.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Un &amp;nœud, par SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Ignorer</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Saisissez le mot de passe de sudo sur %1.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>SSH ne connaît pas encore %n hôte. Lui faire confiance&#xa0;?</numerusform>
-            <numerusform>SSH ne connaît pas encore %n hôtes. Leur faire confiance&#xa0;?</numerusform>
+        <translation>
+            <numerusform>%n clé d’hôte inconnue. L’approuver ?</numerusform>
+            <numerusform>%n clés d’hôte inconnues. Les approuver ?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Se connecter à %n autre hôte du cluster ?</numerusform>
+            <numerusform>Se connecter à %n autres hôtes du cluster ?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Saisissez USER@HOST ou ajoutez un dossier d’installation par nœud.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>Approuver</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Se connecter</translation>
     </message>
 </context>
 <context>
@@ -11079,10 +11060,6 @@ avant&#xa0;: %2</translation>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>Copier tout le runbook</translation>
     </message>
@@ -11429,10 +11406,6 @@ avant&#xa0;: %2</translation>
         <translation>Un nombre quelconque de nœuds, toute combinaison de rôles.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Accueil</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>R&amp;emplir avec des valeurs d’exemple (7 nœuds)</translation>
     </message>
@@ -11523,6 +11496,65 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>Accueil</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>Bases de données</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>Magasin d’événements</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>Nœuds et rôles</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Synchroniseur de déploiement</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>Topologie</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Modifications</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Déployer</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Vérification</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>la page %1</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Plan</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Contrôle</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Exécuter</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11580,10 +11612,6 @@ avant&#xa0;: %2</translation>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>Topologie</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>Vérifiez le cluster avant de le déployer.</translation>
@@ -11714,10 +11742,6 @@ avant&#xa0;: %2</translation>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>Vérification</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>Les nœuds démarrés forment-ils un seul cluster, d’après leurs journaux&#xa0;?</translation>

@@ -6892,133 +6892,149 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>プランをスナップショット、このコンピューターのインストールフォルダー、または元のファイルと比較します。終了コード 1: 違いがあります。</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>スキップしました。%1 で次の質問に回答できます: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>クラスターの他のホスト %n 台にサインインしますか?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 の sudo のパスワード</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>スキップしました: %1 には sudo のパスワードか、別の SSH ユーザーが必要です</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>1 つのノードの USER@HOST、または全ノードのインストールフォルダーかスナップショット</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>確認せずに他のメンバーにサインインします</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>ノードでスナップショットを作成するスクリプトを出力します</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>スナップショットには、パスワードを除いた設定が含まれます。`das-setup import` で読み込めます。</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 にはスナップショットにないパスワードが必要です。ノードで `das-setup apply` を実行してください</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 は %2 の設定を引き継ぎますが、そのファイルがこのコンピューターにありません。SSH 経由でデプロイするか、%2 のスナップショットを指定してください</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 と同じ</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 は役割が異なるため、%1 はコピーされません</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 には %2 のパスワードとキーストアが必要です。SSH 経由でデプロイするか、そのスナップショットを snapshot.sh --with-secrets で作成してください</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 はインストール済みです。パック全体を含めずにバンドルを作成してください</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 は実行されていません</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>起動するには、プランをデプロイしてください</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>スナップショットが不完全か、編集されています。作成し直してください</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>複数のサーバーが含まれています。snapshot.sh にいずれか 1 つのフォルダーを指定してください</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 の設定が失われています。設定の引き継ぎ元のノードを選択してください (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 は新しいノードです。製品パックを選択してください</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>メンバー %1 はインポートされませんでした</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>そのアドレスも入力して、もう一度インポートしてください</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>インポートされたノードはありません</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>時間内にスナップショットを送信しませんでした</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>複数のクラスターのサーバーを実行しています。いずれか 1 つを入力してください: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>このクラスターのサーバーが見つかりませんでした</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 の設定の引き継ぎ元 %2 は、他のノードではありません</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 は元のファイルから構成されることになります</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>他のノードのキーストア、ユーザーストア、jar が含まれません。</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 の設定を引き継ぐ</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>新しい各ノードに、実行中のノードの設定を引き継がせてください (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>%1 はスキップできません: 新しいノードがその設定を引き継ぎます</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>停止します</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>データベースのパスワードが変わるため、他のすべてのノードと同時に再起動します</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 は別のホスト %2 にあります。SSH 経由でデプロイするか、バンドルを作成してください</translation>
     </message>
 </context>
 <context>
@@ -7599,10 +7615,6 @@ before: %2</source>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>変更</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>比較中</translation>
     </message>
@@ -7720,7 +7732,7 @@ before: %2</source>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>ノードのファイルに対するすべての変更です。まだ何もデプロイされていません。</translation>
     </message>
 </context>
 <context>
@@ -8380,10 +8392,6 @@ before: %2</source>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>デプロイ同期</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>1 つのノードにデプロイしたものが、Subversion リポジトリを通じてほかのノードに届きます。</translation>
     </message>
@@ -8670,10 +8678,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>イベントストア</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>レシーバーがイベントを書き込み、アナライザーとインデクサーが読む場所です。</translation>
@@ -9917,11 +9921,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>設定の引き継ぎ元</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>新しいノードや失われたノードの場合: 設定、キーストア、jar の引き継ぎ元のノードです。</translation>
     </message>
 </context>
 <context>
@@ -9948,10 +9952,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>ノードと役割</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>1 行が 1 ノードです。複数の行を選ぶとまとめて変更できます。</translation>
@@ -10154,25 +10154,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 を使う(&amp;U)</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>計画</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>確認</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>実行</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>「%1」ページ</translation>
     </message>
 </context>
 <context>
@@ -10546,59 +10527,59 @@ before: %2</source>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup はノード上で何も変更せず、パスワードもインポートしません。</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>または、各ノードのインストールフォルダーを追加してください。フォルダーやスナップショットをここにドロップすることもできます。</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH ユーザーと、1 つのノードのアドレスです。他のノードは DAS Setup が見つけます。サーバーが停止している場合は、フォルダーを付けてください: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>sudo のパスワード</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">ノードで sudo が尋ねるパスワードです。メモリーにだけ保持されます。</translation>
+        <translation>ノードの sudo のパスワードです。保存されません。</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>1 つのノード、SSH 経由(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>スキップ(&amp;S)</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 の sudo のパスワードを入力してください。</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>SSH がまだ知らないホストが %n 台あります。信頼しますか?</numerusform>
+        <translation>
+            <numerusform>不明なホスト鍵が %n 件あります。信頼しますか?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>クラスターの他のホスト %n 台にサインインしますか?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST を入力するか、ノードごとにインストールフォルダーを 1 つ追加してください。</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>信頼</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>サインイン</translation>
     </message>
 </context>
 <context>
@@ -10996,10 +10977,6 @@ before: %2</source>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>手順書</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>手順書全体をコピー</translation>
     </message>
@@ -11346,10 +11323,6 @@ before: %2</source>
         <translation>ノードの数も役割の組み合わせも自由です。</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>開始</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>サンプル値を入力 (7 ノード)(&amp;S)</translation>
     </message>
@@ -11439,6 +11412,65 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>開始</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>データベース</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>イベントストア</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>ノードと役割</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>デプロイ同期</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>トポロジー</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>変更</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>デプロイ</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>手順書</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>検証</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>「%1」ページ</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>計画</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>確認</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>実行</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11494,10 +11526,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>トポロジー</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>デプロイする前にクラスターを確認します。</translation>
@@ -11625,10 +11653,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>検証</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>起動したノードが 1 つのクラスターになっているかを、ログから調べます。</translation>

@@ -6897,134 +6897,150 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>Compara o plano com os snapshots, os diretórios de instalação desta máquina ou os arquivos originais. Código de saída 1: há diferenças.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Ignorado; %1 responde à pergunta: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Autenticar-se em mais %n host do cluster?</numerusform>
+            <numerusform>Autenticar-se em mais %n hosts do cluster?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do sudo em %1</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>Ignorado: %1 precisa de uma senha do sudo ou de outro usuário SSH</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST de um nó, ou os diretórios de instalação ou snapshots de todos os nós</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>Autentica-se nos outros membros sem perguntar</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>Imprime um script que cria um snapshot em um nó</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um snapshot contém a configuração sem as senhas. `das-setup import` o lê.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 precisa de senhas que faltam no snapshot; execute `das-setup apply` no nó</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 usa as configurações de %2, cujos arquivos não estão nesta máquina; implante por SSH ou informe um snapshot de %2</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Como em %1</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não é copiado porque %2 tem outros papéis</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 precisa das senhas e keystores de %2; implante por SSH ou crie o snapshot dele com snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 já está instalado; crie bundles sem o pacote completo</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 não está em execução</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>Implante o plano para iniciá-lo</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>o snapshot está incompleto ou foi editado; crie-o novamente</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>contém vários servidores; informe ao snapshot.sh o diretório de um deles</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 perdeu a configuração; escolha o nó cujas configurações ele usará (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 é um nó novo; escolha um pacote do produto</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>O membro %1 não foi importado</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>Importe novamente e informe também o endereço dele</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>nenhum nó foi importado</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>não enviou um snapshot a tempo</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>executa servidores de vários clusters; informe um deles: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>nenhum servidor deste cluster foi encontrado</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 usa as configurações de %2, que não é outro nó</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 partiria dos arquivos originais</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ele ficaria sem as keystores, os armazenamentos de usuários e os jars dos outros.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar as configurações de %1</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>Faça cada nó novo usar as configurações de um nó em execução (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>%1 não pode ser ignorado: um nó novo usa as configurações dele</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>é parado</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>reinicia junto com todos os outros porque a senha do banco de dados muda</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 está em outro host, %2; implante por SSH ou crie bundles</translation>
     </message>
 </context>
 <context>
@@ -7620,10 +7636,6 @@ antes: %2</translation>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>Alterações</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>Comparando</translation>
     </message>
@@ -7741,7 +7753,7 @@ antes: %2</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>Todas as alterações nos arquivos dos nós. Nada foi implantado ainda.</translation>
     </message>
 </context>
 <context>
@@ -8411,10 +8423,6 @@ antes: %2</translation>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Sincronizador de implantação</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>O que é implantado em um nó chega aos outros por um repositório Subversion.</translation>
     </message>
@@ -8701,10 +8709,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>Armazenamento de eventos</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>Onde os receptores põem os eventos que analisadores e indexadores leem.</translation>
@@ -9982,11 +9986,11 @@ antes: %2</translation>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>Configurações de</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para um nó novo ou perdido: o nó do qual ele recebe a configuração, as keystores e os jars.</translation>
     </message>
 </context>
 <context>
@@ -10013,10 +10017,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>Nós e papéis</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>Uma linha por nó. Selecione várias linhas para alterá-las juntas.</translation>
@@ -10220,25 +10220,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Use %1</source>
         <translation>&amp;Usar %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>Planejar</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Revisar</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>Executar</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>página %1</translation>
     </message>
 </context>
 <context>
@@ -10616,61 +10597,61 @@ antes: %2</translation>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>O DAS Setup não altera nada nos nós nem importa senhas.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ou adicione o diretório de instalação de cada nó. Você também pode soltar pastas ou snapshots aqui.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário SSH e o endereço de um nó. O DAS Setup encontra os outros. Se o servidor dele estiver parado, acrescente o diretório: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>Senha do sudo</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">A que o sudo pede nos nós. É mantida só na memória.</translation>
+        <translation>A senha do sudo nos nós. Ela não é salva.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>Um &amp;nó, por SSH</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>&amp;Ignorar</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe a senha do sudo em %1.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>O SSH ainda não conhece %n host. Confiar nele?</numerusform>
-            <numerusform>O SSH ainda não conhece %n hosts. Confiar neles?</numerusform>
+        <translation>
+            <numerusform>%n chave de host desconhecida. Confiar nela?</numerusform>
+            <numerusform>%n chaves de host desconhecidas. Confiar nelas?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>Autenticar-se em mais %n host do cluster?</numerusform>
+            <numerusform>Autenticar-se em mais %n hosts do cluster?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe USER@HOST ou adicione um diretório de instalação por nó.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>Confiar</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>Autenticar-se</translation>
     </message>
 </context>
 <context>
@@ -11079,10 +11060,6 @@ antes: %2</translation>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>Runbook</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>Copiar o runbook inteiro</translation>
     </message>
@@ -11429,10 +11406,6 @@ antes: %2</translation>
         <translation>Qualquer número de nós, qualquer combinação de papéis.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>Início</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>Pr&amp;eencher com valores de exemplo (7 nós)</translation>
     </message>
@@ -11523,6 +11496,65 @@ antes: %2</translation>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>Início</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>Bancos de dados</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>Armazenamento de eventos</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>Nós e papéis</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Sincronizador de implantação</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>Topologia</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Alterações</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Implantar</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>Runbook</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Verificar</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>página %1</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>Planejar</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Revisar</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Executar</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11580,10 +11612,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>Topologia</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>Revise o cluster antes de implantá-lo.</translation>
@@ -11714,10 +11742,6 @@ antes: %2</translation>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>Verificar</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>Se os nós iniciados formam um só cluster, segundo seus logs.</translation>

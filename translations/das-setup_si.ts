@@ -6897,134 +6897,150 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>සැලැස්ම ස්නැප්ෂොට්, මෙම යන්ත්‍රයේ ස්ථාපන ෆෝල්ඩර හෝ මුල් ගොනු සමඟ සසඳයි. පිටවීමේ කේතය 1: වෙනස්කම් ඇත.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>මඟහැරිණි; %1 මෙම ප්‍රශ්නයට පිළිතුරු දෙයි: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>පොකුරේ තවත් ධාරක %nකට පුරනය වන්නද?</numerusform>
+            <numerusform>පොකුරේ තවත් ධාරක %nකට පුරනය වන්නද?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 හි sudo සඳහා මුරපදය</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>මඟහැරිණි: %1 සඳහා sudo මුරපදයක් හෝ වෙනත් SSH පරිශීලකයෙක් අවශ්‍යයි</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>එක් නෝඩයක USER@HOST, නැතහොත් සියලු නෝඩවල ස්ථාපන ෆෝල්ඩර හෝ ස්නැප්ෂොට්</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>නොවිමසා අනෙක් සාමාජිකයන් වෙත පුරනය වෙයි</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>නෝඩයක ස්නැප්ෂොට් එකක් සාදන ස්ක්‍රිප්ටයක් පෙන්වයි</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>ස්නැප්ෂොට් එකක මුරපද රහිත වින්‍යාසය අඩංගු වේ. `das-setup import` එය කියවයි.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: %2 සඳහා ස්නැප්ෂොට් එකේ නැති මුරපද අවශ්‍යයි; නෝඩයේ `das-setup apply` ධාවනය කරන්න</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ගන්නේ %2 හි සැකසුම්ය, එහෙත් එහි ගොනු මෙම යන්ත්‍රයේ නැත; SSH හරහා යොදවන්න, නැතහොත් %2 හි ස්නැප්ෂොට් එකක් දෙන්න</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 හි පරිදි</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 හි භූමිකා වෙනස් නිසා %1 පිටපත් නොකෙරේ</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 සඳහා %2 හි මුරපද සහ යතුරු ගබඩා අවශ්‍යයි; SSH හරහා යොදවන්න, නැතහොත් snapshot.sh --with-secrets මඟින් එහි ස්නැප්ෂොට් එක සාදන්න</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 දැනටමත් ස්ථාපනය කර ඇත; සම්පූර්ණ ඇසුරුම රහිතව බන්ඩල සාදන්න</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ධාවනය නොවේ</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>එය ආරම්භ කිරීමට සැලැස්ම යොදවන්න</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>ස්නැප්ෂොට් එක අසම්පූර්ණයි හෝ සංස්කරණය කර ඇත; එය යළි සාදන්න</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>සේවාදායක කිහිපයක් අඩංගුයි; ඉන් එකක ෆෝල්ඩරය snapshot.sh වෙත දෙන්න</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 හි වින්‍යාසය නැති වී ඇත; එය සැකසුම් ගත යුතු නෝඩය තෝරන්න (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 නව නෝඩයකි; නිෂ්පාදන ඇසුරුමක් තෝරන්න</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 සාමාජිකයා ආයාත නොවීය</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>එහි ලිපිනයද ඇතුළත් කර යළි ආයාත කරන්න</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>කිසිදු නෝඩයක් ආයාත නොවීය</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>නියමිත වේලාවට ස්නැප්ෂොට් එකක් එව්වේ නැත</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>පොකුරු කිහිපයක සේවාදායක ධාවනය කරයි; ඉන් එකක් ඇතුළත් කරන්න: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>මෙම පොකුරේ කිසිදු සේවාදායකයක් හමු නොවීය</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ගන්නේ %2 හි සැකසුම්ය, එහෙත් එය වෙනත් නෝඩයක් නොවේ</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 මුල් ගොනුවලින් ආරම්භ වනු ඇත</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>අනෙක් නෝඩවල යතුරු ගබඩා, පරිශීලක ගබඩා සහ jar එයට නොලැබෙනු ඇත.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 හි සැකසුම් ගන්න</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>සෑම නව නෝඩයකටම ධාවනය වන නෝඩයක සැකසුම් ගැනීමට සලස්වන්න (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>%1 මඟහැරිය නොහැක: නව නෝඩයක් එහි සැකසුම් ගනී</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>නවතී</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>දත්ත සමුදා මුරපදය වෙනස් වන නිසා අනෙක් සියල්ල සමඟ එකවර නැවත ආරම්භ වේ</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 ඇත්තේ වෙනත් ධාරකයක (%2) ය; SSH හරහා යොදවන්න, නැතහොත් බන්ඩල සාදන්න</translation>
     </message>
 </context>
 <context>
@@ -7620,10 +7636,6 @@ before: %2</source>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>වෙනස්කම්</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>සසඳමින්</translation>
     </message>
@@ -7741,7 +7753,7 @@ before: %2</source>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>නෝඩවල ගොනුවලට කෙරෙන සියලු වෙනස්කම්. තවම කිසිවක් යොදවා නැත.</translation>
     </message>
 </context>
 <context>
@@ -8411,10 +8423,6 @@ before: %2</source>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>යෙදවුම් සමමුහුර්තකය</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>එක් නෝඩයක යොදවන දේ Subversion කෝෂ්ඨයක් හරහා අනෙක් ඒවාට ළඟා වේ.</translation>
     </message>
@@ -8701,10 +8709,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>සිදුවීම් ගබඩාව</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>Analyzer සහ Indexer නෝඩ කියවන සිදුවීම් Receiver නෝඩ දමන තැන.</translation>
@@ -9982,11 +9986,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>සැකසුම් මූලාශ්‍රය</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>නව හෝ නැති වූ නෝඩයක් සඳහා: එයට වින්‍යාසය, යතුරු ගබඩා සහ jar ලබා දෙන නෝඩය.</translation>
     </message>
 </context>
 <context>
@@ -10013,10 +10017,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>නෝඩ සහ භූමිකා</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>නෝඩයකට පේළියකි. එකට වෙනස් කිරීමට පේළි කිහිපයක් තෝරන්න.</translation>
@@ -10220,25 +10220,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1 භාවිත කරන්න(&amp;U)</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>සැලසුම්කරණය</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>සමාලෝචනය</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>ධාවනය</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>“%1” පිටුව</translation>
     </message>
 </context>
 <context>
@@ -10616,61 +10597,61 @@ before: %2</source>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup නෝඩවල කිසිවක් වෙනස් නොකරයි, මුරපද ආයාත ද නොකරයි.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>නැතහොත් එක් එක් නෝඩයේ ස්ථාපන ෆෝල්ඩරය එක් කරන්න. ෆෝල්ඩර හෝ ස්නැප්ෂොට් මෙතැනට ඇද දැමීමටද හැක.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH පරිශීලකයා සහ එක් නෝඩයක ලිපිනය. DAS Setup අනෙක් ඒවා සොයා ගනී. එහි සේවාදායකය නවතා ඇත්නම්, ෆෝල්ඩරය එක් කරන්න: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>sudo සඳහා මුරපදය</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">නෝඩවල sudo ඉල්ලන මුරපදය. එය තබාගන්නේ මතකයේ පමණි.</translation>
+        <translation>නෝඩවල sudo මුරපදය. එය සුරැකෙන්නේ නැත.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>එක් නෝඩයක්, SSH හරහා(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>මඟහරින්න(&amp;S)</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 හි sudo සඳහා මුරපදය ඇතුළත් කරන්න.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>SSH මෙම ධාරක %n තවම නොදනී. විශ්වාස කරන්නද?</numerusform>
-            <numerusform>SSH මෙම ධාරක %n තවම නොදනී. විශ්වාස කරන්නද?</numerusform>
+        <translation>
+            <numerusform>නොදන්නා ධාරක යතුරු %nක්. එය විශ්වාස කරන්නද?</numerusform>
+            <numerusform>නොදන්නා ධාරක යතුරු %nක්. ඒවා විශ්වාස කරන්නද?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>පොකුරේ තවත් ධාරක %nකට පුරනය වන්නද?</numerusform>
+            <numerusform>පොකුරේ තවත් ධාරක %nකට පුරනය වන්නද?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST ඇතුළත් කරන්න, නැතහොත් එක් නෝඩයකට එක් ස්ථාපන ෆෝල්ඩරය බැගින් එක් කරන්න.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>විශ්වාස කරන්න</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>පුරනය වන්න</translation>
     </message>
 </context>
 <context>
@@ -11079,10 +11060,6 @@ before: %2</source>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>අත්පොත</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>මුළු මෙහෙයුම් අත්පොත පිටපත් කරන්න</translation>
     </message>
@@ -11429,10 +11406,6 @@ before: %2</source>
         <translation>ඕනෑම නෝඩ ගණනක්, ඕනෑම භූමිකා මිශ්‍රණයක්.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>ආරම්භය</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>නියැදි අගයන් පුරවන්න (නෝඩ 7)(&amp;S)</translation>
     </message>
@@ -11523,6 +11496,65 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>ආරම්භය</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>දත්ත සමුදා</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>සිදුවීම් ගබඩාව</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>නෝඩ සහ භූමිකා</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>යෙදවුම් සමමුහුර්තකය</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>ස්ථලකය</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>වෙනස්කම්</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>යොදවන්න</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>අත්පොත</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>සත්‍යාපනය</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>“%1” පිටුව</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>සැලසුම්කරණය</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>සමාලෝචනය</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>ධාවනය</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11580,10 +11612,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>ස්ථලකය</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>යෙදවීමට පෙර පොකුර සමාලෝචනය කරන්න.</translation>
@@ -11714,10 +11742,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>සත්‍යාපනය</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>ආරම්භ කළ නෝඩ එක් පොකුරක් සාදන්නේද යන්න, ඒවායේ ලොග පවසන පරිදි.</translation>

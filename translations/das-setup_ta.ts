@@ -6897,134 +6897,150 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>திட்டத்தை ஸ்னாப்ஷாட்கள், இந்தக் கணினியின் நிறுவல் கோப்புறைகள் அல்லது அசல் கோப்புகளுடன் ஒப்பிடும். வெளியேறும் குறியீடு 1: வேறுபாடுகள் உள்ளன.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>தவிர்க்கப்பட்டது; %1 இந்தக் கேள்விக்குப் பதிலளிக்கும்: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>கிளஸ்டரின் மேலும் %n ஹோஸ்டில் உள்நுழையவா?</numerusform>
+            <numerusform>கிளஸ்டரின் மேலும் %n ஹோஸ்ட்களில் உள்நுழையவா?</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1-இல் sudo கடவுச்சொல்</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>தவிர்க்கப்பட்டது: %1-க்கு sudo கடவுச்சொல் அல்லது வேறு SSH பயனர் தேவை</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>ஒரு கணுவின் USER@HOST, அல்லது எல்லாக் கணுக்களின் நிறுவல் கோப்புறைகள் அல்லது ஸ்னாப்ஷாட்கள்</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>கேட்காமல் மற்ற உறுப்பினர்களில் உள்நுழை</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>கணுவில் ஸ்னாப்ஷாட் எடுக்கும் ஸ்கிரிப்டை வெளியிடு</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>ஸ்னாப்ஷாட்டில் கடவுச்சொற்கள் இல்லாத உள்ளமைவு இருக்கும். `das-setup import` அதைப் படிக்கும்.</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1: ஸ்னாப்ஷாட்டில் இல்லாத கடவுச்சொற்கள் %2-க்குத் தேவை; கணுவில் `das-setup apply`-ஐ இயக்கவும்</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, %2-இன் அமைப்புகளை எடுக்கிறது, ஆனால் அதன் கோப்புகள் இந்தக் கணினியில் இல்லை; SSH வழியாக வரிசைப்படுத்தவும், அல்லது %2-இன் ஸ்னாப்ஷாட்டைக் கொடுக்கவும்</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1-இல் உள்ளபடி</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>%2-இன் பங்குகள் வேறு என்பதால் %1 நகலெடுக்கப்படாது</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1-க்கு %2-இன் கடவுச்சொற்களும் கீஸ்டோர்களும் தேவை; SSH வழியாக வரிசைப்படுத்தவும், அல்லது snapshot.sh --with-secrets மூலம் அதன் ஸ்னாப்ஷாட்டை உருவாக்கவும்</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ஏற்கனவே நிறுவப்பட்டுள்ளது; முழுத் தொகுப்பு இல்லாமல் பொதிகளை உருவாக்கவும்</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 இயங்கவில்லை</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>அதைத் தொடங்கத் திட்டத்தை வரிசைப்படுத்தவும்</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>ஸ்னாப்ஷாட் முழுமையற்றது அல்லது திருத்தப்பட்டது; அதை மீண்டும் உருவாக்கவும்</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>பல சேவையகங்கள் உள்ளன; அவற்றில் ஒன்றின் கோப்புறையை snapshot.sh-க்குக் கொடுக்கவும்</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 தன் உள்ளமைவை இழந்துவிட்டது; அது அமைப்புகளை எடுக்க வேண்டிய கணுவைத் தேர்ந்தெடுக்கவும் (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ஒரு புதிய கணு; தயாரிப்புத் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>உறுப்பினர் %1 இறக்குமதியாகவில்லை</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>அதன் முகவரியையும் உள்ளிட்டு மீண்டும் இறக்குமதி செய்யவும்</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>எந்தக் கணுவும் இறக்குமதியாகவில்லை</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>உரிய நேரத்தில் ஸ்னாப்ஷாட்டை அனுப்பவில்லை</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>பல கிளஸ்டர்களின் சேவையகங்களை இயக்குகிறது; அவற்றில் ஒன்றை உள்ளிடவும்: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>இந்தக் கிளஸ்டரின் சேவையகம் எதுவும் கிடைக்கவில்லை</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, %2-இன் அமைப்புகளை எடுக்கிறது, ஆனால் அது மற்றொரு கணு அல்ல</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 அசல் கோப்புகளிலிருந்து தொடங்கும்</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>மற்ற கணுக்களின் கீஸ்டோர்கள், பயனர் சேமிப்பகங்கள், jar கோப்புகள் அதில் இருக்காது.</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1-இன் அமைப்புகளை எடு</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>ஒவ்வொரு புதிய கணுவும் இயங்கும் ஒரு கணுவின் அமைப்புகளை எடுக்கச் செய்யவும் (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>%1-ஐத் தவிர்க்க முடியாது: ஒரு புதிய கணு அதன் அமைப்புகளை எடுக்கிறது</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>நிற்கும்</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>தரவுத்தளக் கடவுச்சொல் மாறுவதால் மற்ற அனைத்துடனும் சேர்ந்து மறுதொடங்கும்</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 வேறொரு ஹோஸ்டில் (%2) உள்ளது; SSH வழியாக வரிசைப்படுத்தவும், அல்லது பொதிகளை உருவாக்கவும்</translation>
     </message>
 </context>
 <context>
@@ -7620,10 +7636,6 @@ before: %2</source>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>மாற்றங்கள்</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>ஒப்பிடுகிறது</translation>
     </message>
@@ -7741,7 +7753,7 @@ before: %2</source>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>கணுக்களின் கோப்புகளுக்கான எல்லா மாற்றங்களும். இன்னும் எதுவும் வரிசைப்படுத்தப்படவில்லை.</translation>
     </message>
 </context>
 <context>
@@ -8411,10 +8423,6 @@ before: %2</source>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>Deployment Synchronizer</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>ஒரு கணுவில் நிலைநிறுத்துவது Subversion களஞ்சியம் வழியாக மற்றக் கணுக்களைச் சென்றடையும்.</translation>
     </message>
@@ -8701,10 +8709,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>நிகழ்வுச் சேமிப்பகம்</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>அனலைசர்களும் இண்டெக்சர்களும் படிக்கும் நிகழ்வுகளை ரிசீவர்கள் வைக்கும் இடம்.</translation>
@@ -9982,11 +9986,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>அமைப்புகளின் மூலம்</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>புதிய அல்லது இழந்த கணுவுக்கு: அதற்கு உள்ளமைவு, கீஸ்டோர்கள், jar கோப்புகளை வழங்கும் கணு.</translation>
     </message>
 </context>
 <context>
@@ -10013,10 +10017,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>கணுக்களும் பங்குகளும்</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>ஒரு கணுவுக்கு ஒரு வரிசை. பல வரிசைகளை ஒன்றாக மாற்ற அவற்றைத் தேர்ந்தெடுக்கவும்.</translation>
@@ -10220,25 +10220,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>%1-ஐப் பயன்படுத்து(&amp;U)</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>திட்டம்</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>மீளாய்வு</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>இயக்கு</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>“%1” பக்கம்</translation>
     </message>
 </context>
 <context>
@@ -10616,61 +10597,61 @@ before: %2</source>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup கணுக்களில் எதையும் மாற்றாது, கடவுச்சொற்களை இறக்குமதி செய்யாது.</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>அல்லது ஒவ்வொரு கணுவின் நிறுவல் கோப்புறையையும் சேர்க்கவும். கோப்புறைகளையோ ஸ்னாப்ஷாட்களையோ இங்கே இழுத்து விடவும் செய்யலாம்.</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH பயனரும் ஒரு கணுவின் முகவரியும். மற்றவற்றை DAS Setup கண்டறியும். அதன் சேவையகம் நிறுத்தப்பட்டிருந்தால், கோப்புறையைச் சேர்க்கவும்: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>sudo கடவுச்சொல்</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">கணுக்களில் sudo கேட்கும் கடவுச்சொல். அது நினைவகத்தில் மட்டுமே வைக்கப்படும்.</translation>
+        <translation>கணுக்களின் sudo கடவுச்சொல். அது சேமிக்கப்படாது.</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>ஒரு கணு, SSH வழியாக(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>தவிர்(&amp;S)</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1-இல் sudo கடவுச்சொல்லை உள்ளிடவும்.</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>இந்த %n ஹோஸ்டை SSH இன்னும் அறியவில்லை. அதை நம்பலாமா?</numerusform>
-            <numerusform>இந்த %n ஹோஸ்ட்களை SSH இன்னும் அறியவில்லை. அவற்றை நம்பலாமா?</numerusform>
+        <translation>
+            <numerusform>%n அறியாத ஹோஸ்ட் சாவி. அதை நம்பலாமா?</numerusform>
+            <numerusform>%n அறியாத ஹோஸ்ட் சாவிகள். அவற்றை நம்பலாமா?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>கிளஸ்டரின் மேலும் %n ஹோஸ்டில் உள்நுழையவா?</numerusform>
+            <numerusform>கிளஸ்டரின் மேலும் %n ஹோஸ்ட்களில் உள்நுழையவா?</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>USER@HOST-ஐ உள்ளிடவும், அல்லது ஒவ்வொரு கணுவுக்கும் ஒரு நிறுவல் கோப்புறையைச் சேர்க்கவும்.</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>நம்பு</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>உள்நுழை</translation>
     </message>
 </context>
 <context>
@@ -11079,10 +11060,6 @@ before: %2</source>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>கையேடு</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>முழு இயக்கக் கையேட்டையும் நகலெடு</translation>
     </message>
@@ -11429,10 +11406,6 @@ before: %2</source>
         <translation>எத்தனை கணுக்களும், எந்தப் பங்குக் கலவையும்.</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>தொடக்கம்</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>மாதிரி மதிப்புகளை நிரப்பு (7 கணுக்கள்)(&amp;S)</translation>
     </message>
@@ -11523,6 +11496,65 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>தொடக்கம்</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>தரவுத்தளங்கள்</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>நிகழ்வுச் சேமிப்பகம்</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>கணுக்களும் பங்குகளும்</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>Deployment Synchronizer</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>டோபாலஜி</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>மாற்றங்கள்</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>வரிசைப்படுத்து</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>கையேடு</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>சரிபார்</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>“%1” பக்கம்</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>திட்டம்</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>மீளாய்வு</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>இயக்கு</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11580,10 +11612,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>டோபாலஜி</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>வரிசைப்படுத்தும் முன் கிளஸ்டரைச் சரிபார்க்கவும்.</translation>
@@ -11714,10 +11742,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>சரிபார்</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>தொடங்கிய கணுக்கள் ஒரே கிளஸ்டராக உள்ளனவா என்பதை அவற்றின் பதிவுகளிலிருந்து காணலாம்.</translation>

@@ -6892,133 +6892,149 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation type="unfinished"></translation>
+        <translation>将计划与快照、本机上的安装目录或原始文件进行比较。退出代码 1：存在差异。</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>已跳过；可用 %1 回答此问题：%2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>是否登录集群中的另外 %n 台主机？</numerusform>
         </translation>
     </message>
     <message>
         <source>Password for sudo on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 上的 sudo 密码</translation>
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation type="unfinished"></translation>
+        <translation>已跳过：%1 需要 sudo 密码或其他 SSH 用户</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
-        <translation type="unfinished"></translation>
+        <translation>一个节点的 USER@HOST，或所有节点的安装目录或快照</translation>
     </message>
     <message>
         <source>Signs in to the other members without asking</source>
-        <translation type="unfinished"></translation>
+        <translation>不经询问即登录其他成员</translation>
     </message>
     <message>
         <source>Prints a script that takes a snapshot on a node</source>
-        <translation type="unfinished"></translation>
+        <translation>输出用于在节点上创建快照的脚本</translation>
     </message>
     <message>
         <source>A snapshot contains the configuration without passwords. `das-setup import` reads it.</source>
-        <translation type="unfinished"></translation>
+        <translation>快照包含配置，但不含密码。可用 `das-setup import` 读取。</translation>
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1：%2 需要快照中没有的密码；请在节点上运行 `das-setup apply`</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 沿用 %2 的设置，但后者的文件不在本机上；请通过 SSH 部署，或指定 %2 的快照</translation>
     </message>
     <message>
         <source>As on %1</source>
-        <translation type="unfinished"></translation>
+        <translation>与 %1 相同</translation>
     </message>
     <message>
         <source>%1 is not copied, because %2 has other roles</source>
-        <translation type="unfinished"></translation>
+        <translation>不会复制 %1，因为 %2 的角色不同</translation>
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 需要 %2 的密码和密钥库；请通过 SSH 部署，或使用 snapshot.sh --with-secrets 创建其快照</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已安装；请创建不含完整安装包的部署包</translation>
     </message>
     <message>
         <source>%1 is not running</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 未运行</translation>
     </message>
     <message>
         <source>Deploy the plan to start it</source>
-        <translation type="unfinished"></translation>
+        <translation>部署计划以启动该节点</translation>
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation type="unfinished"></translation>
+        <translation>快照不完整或已被编辑；请重新创建</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation type="unfinished"></translation>
+        <translation>包含多个服务器；请为 snapshot.sh 指定其中一个的目录</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的配置已丢失；请选择要沿用哪个节点的设置（&quot;like&quot;）</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是新节点；请选择产品安装包</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
-        <translation type="unfinished"></translation>
+        <translation>未导入成员 %1</translation>
     </message>
     <message>
         <source>Import again, and enter its address too</source>
-        <translation type="unfinished"></translation>
+        <translation>请重新导入，并同时输入其地址</translation>
     </message>
     <message>
         <source>no node was imported</source>
-        <translation type="unfinished"></translation>
+        <translation>未导入任何节点</translation>
     </message>
     <message>
         <source>sent no snapshot in time</source>
-        <translation type="unfinished"></translation>
+        <translation>未及时发送快照</translation>
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>运行着多个集群的服务器；请输入其中一个：%1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
-        <translation type="unfinished"></translation>
+        <translation>未找到此集群的服务器</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, which is not another node</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 沿用 %2 的设置，但后者不是另一个节点</translation>
     </message>
     <message>
         <source>%1 would start from the original files</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 将以原始文件为基础</translation>
     </message>
     <message>
         <source>It would lack the keystores, user stores and jars of the others.</source>
-        <translation type="unfinished"></translation>
+        <translation>它将缺少其他节点的密钥库、用户存储和 jar。</translation>
     </message>
     <message>
         <source>Take the settings of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>沿用 %1 的设置</translation>
     </message>
     <message>
         <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation type="unfinished"></translation>
+        <translation>请让每个新节点沿用某个运行中节点的设置（&quot;like&quot;）</translation>
+    </message>
+    <message>
+        <source>%1 cannot be skipped: a new node takes its settings</source>
+        <translation>无法跳过 %1：有新节点沿用其设置</translation>
+    </message>
+    <message>
+        <source>stops</source>
+        <translation>将停止</translation>
+    </message>
+    <message>
+        <source>restarts together with all others, because the database password changes</source>
+        <translation>因数据库密码更改，将与其他所有节点一起重启</translation>
+    </message>
+    <message>
+        <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
+        <translation>%1 位于另一台主机 %2 上；请通过 SSH 部署，或创建部署包</translation>
     </message>
 </context>
 <context>
@@ -7599,10 +7615,6 @@ before: %2</source>
 <context>
     <name>das::ChangesPage</name>
     <message>
-        <source>Changes</source>
-        <translation>更改</translation>
-    </message>
-    <message>
         <source>Comparing</source>
         <translation>正在比较</translation>
     </message>
@@ -7720,7 +7732,7 @@ before: %2</source>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
-        <translation type="unfinished"></translation>
+        <translation>对节点文件的所有更改。尚未部署任何内容。</translation>
     </message>
 </context>
 <context>
@@ -8380,10 +8392,6 @@ before: %2</source>
 <context>
     <name>das::DeploymentSyncPage</name>
     <message>
-        <source>Deployment synchronizer</source>
-        <translation>部署同步器</translation>
-    </message>
-    <message>
         <source>Keeps deployed artifacts in sync on all nodes, through a Subversion (SVN) repository.</source>
         <translation>在一个节点上部署的内容通过 Subversion 存储库到达其他节点。</translation>
     </message>
@@ -8670,10 +8678,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::EventStorePage</name>
-    <message>
-        <source>Event store</source>
-        <translation>事件存储</translation>
-    </message>
     <message>
         <source>Where the cluster stores events.</source>
         <translation>接收器存放事件的位置，供分析器和索引器读取。</translation>
@@ -9917,11 +9921,11 @@ before: %2</source>
     </message>
     <message>
         <source>Settings from</source>
-        <translation type="unfinished"></translation>
+        <translation>设置来源</translation>
     </message>
     <message>
         <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation type="unfinished"></translation>
+        <translation>用于新节点或丢失的节点：从哪个节点获取配置、密钥库和 jar。</translation>
     </message>
 </context>
 <context>
@@ -9948,10 +9952,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::NodesPage</name>
-    <message>
-        <source>Nodes and roles</source>
-        <translation>节点和角色</translation>
-    </message>
     <message>
         <source>One row per node. Select several rows to change them together.</source>
         <translation>每个节点一行。选择多行可一起更改。</translation>
@@ -10154,25 +10154,6 @@ before: %2</source>
     <message>
         <source>&amp;Use %1</source>
         <translation>使用 %1(&amp;U)</translation>
-    </message>
-</context>
-<context>
-    <name>das::PageTable</name>
-    <message>
-        <source>Plan</source>
-        <translation>计划</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>检查</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>运行</translation>
-    </message>
-    <message>
-        <source>the %1 page</source>
-        <translation>“%1”页面</translation>
     </message>
 </context>
 <context>
@@ -10546,59 +10527,59 @@ before: %2</source>
     </message>
     <message>
         <source>DAS Setup changes nothing on the nodes and does not import passwords.</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup 不会更改节点上的任何内容，也不会导入密码。</translation>
     </message>
     <message>
         <source>Or add the installation folder of each node. You can also drop folders or snapshots here.</source>
-        <translation type="unfinished"></translation>
+        <translation>或添加每个节点的安装目录。也可以将文件夹或快照拖放到此处。</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation type="unfinished"></translation>
+        <translation>SSH 用户和一个节点的地址。DAS Setup 会找到其他节点。如果其服务器已停止，请加上目录：admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
-        <translation type="unfinished"></translation>
+        <translation>sudo 密码</translation>
     </message>
     <message>
         <source>The sudo password on the nodes. It is not saved.</source>
-        <translation type="unfinished">节点上 sudo 所询问的密码。仅保存在内存中。</translation>
+        <translation>节点上的 sudo 密码。不会保存。</translation>
     </message>
     <message>
         <source>One &amp;node, over SSH</source>
-        <translation type="unfinished"></translation>
+        <translation>一个节点，通过 SSH(&amp;N)</translation>
     </message>
     <message>
         <source>&amp;Skip</source>
-        <translation type="unfinished"></translation>
+        <translation>跳过(&amp;S)</translation>
     </message>
     <message>
         <source>Enter the password for sudo on %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 %1 上的 sudo 密码。</translation>
     </message>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
-        <translation type="unfinished">
-            <numerusform>SSH 尚不认识这 %n 台主机。是否信任？</numerusform>
+        <translation>
+            <numerusform>%n 个未知的主机密钥。是否信任？</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>是否登录集群中的另外 %n 台主机？</numerusform>
         </translation>
     </message>
     <message>
         <source>Enter USER@HOST, or add one installation folder per node.</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 USER@HOST，或为每个节点添加一个安装目录。</translation>
     </message>
     <message>
         <source>Trust</source>
-        <translation type="unfinished"></translation>
+        <translation>信任</translation>
     </message>
     <message>
         <source>Sign in</source>
-        <translation type="unfinished"></translation>
+        <translation>登录</translation>
     </message>
 </context>
 <context>
@@ -10996,10 +10977,6 @@ before: %2</source>
 <context>
     <name>das::RunbookPage</name>
     <message>
-        <source>Runbook</source>
-        <translation>运行手册</translation>
-    </message>
-    <message>
         <source>Copy the whole runbook</source>
         <translation>复制整个运行手册</translation>
     </message>
@@ -11346,10 +11323,6 @@ before: %2</source>
         <translation>任意数量的节点，任意组合的角色。</translation>
     </message>
     <message>
-        <source>Start</source>
-        <translation>开始</translation>
-    </message>
-    <message>
         <source>Fill in &amp;sample values (7 nodes)</source>
         <translation>填入示例值（7 个节点）(&amp;S)</translation>
     </message>
@@ -11439,6 +11412,65 @@ before: %2</source>
     </message>
 </context>
 <context>
+    <name>das::StepNames</name>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>Event store</source>
+        <translation>事件存储</translation>
+    </message>
+    <message>
+        <source>Nodes and roles</source>
+        <translation>节点和角色</translation>
+    </message>
+    <message>
+        <source>Deployment synchronizer</source>
+        <translation>部署同步器</translation>
+    </message>
+    <message>
+        <source>Topology</source>
+        <translation>拓扑</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>Deploy</source>
+        <translation>部署</translation>
+    </message>
+    <message>
+        <source>Runbook</source>
+        <translation>运行手册</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>验证</translation>
+    </message>
+    <message>
+        <source>the %1 page</source>
+        <translation>“%1”页面</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>计划</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>运行</translation>
+    </message>
+</context>
+<context>
     <name>das::StepRow</name>
     <message>
         <source>%1. %2</source>
@@ -11494,10 +11526,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::TopologyPage</name>
-    <message>
-        <source>Topology</source>
-        <translation>拓扑</translation>
-    </message>
     <message>
         <source>Review the cluster before you deploy it.</source>
         <translation>部署之前请检查集群。</translation>
@@ -11625,10 +11653,6 @@ before: %2</source>
 </context>
 <context>
     <name>das::VerifyPage</name>
-    <message>
-        <source>Verify</source>
-        <translation>验证</translation>
-    </message>
     <message>
         <source>Verify in the logs that all nodes have joined the cluster.</source>
         <translation>根据日志判断已启动的节点是否组成一个集群。</translation>
