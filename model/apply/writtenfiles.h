@@ -12,7 +12,7 @@ namespace das {
 
 /// The three sides of a file that was written into a home.
 struct WrittenFile {
-    QString path;     ///< below the home
+    QString path; ///< below the home
     /// Before the first run that is not restored, or as somebody edited it between two runs; empty
     /// where it was not there.
     QByteArray stock;

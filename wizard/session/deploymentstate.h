@@ -1,7 +1,7 @@
 #pragma once
 
-#include "session/plansession.h"
 #include "rollout/rollout.h"
+#include "session/plansession.h"
 
 #include <QObject>
 

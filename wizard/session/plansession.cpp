@@ -1,11 +1,11 @@
 #include "session/plansession.h"
 
-#include "session/derivedvalues.h"
 #include "import/keptsnapshots.h"
 #include "plan/databases.h"
 #include "plan/planfields.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
+#include "session/derivedvalues.h"
 #include "session/recentplans.h"
 #include "support/fileio.h"
 #include "validate/validate.h"

@@ -1,8 +1,8 @@
 #include "session/startplan.h"
 
-#include "session/derivedvalues.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
+#include "session/derivedvalues.h"
 
 #include <QSettings>
 

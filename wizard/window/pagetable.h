@@ -20,7 +20,8 @@ struct PageEntry {
     std::function<PlanPage *(PlanSession &)> create;
 };
 
-/// Every page of the wizard, in order. A new page is a row here, and its title in steps/stepnames.cpp.
+/// Every page of the wizard, in order. A new page is a row here, and its title in
+/// steps/stepnames.cpp.
 const QList<PageEntry> &pageTable();
 
 } // namespace das

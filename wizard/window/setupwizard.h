@@ -1,8 +1,8 @@
 #pragma once
 
 #include "page/dialogs.h"
-#include "window/pagetable.h"
 #include "session/plansession.h"
+#include "window/pagetable.h"
 
 #include <QWizard>
 

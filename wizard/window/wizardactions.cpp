@@ -1,11 +1,11 @@
 #include "window/wizardactions.h"
 
 #include "look/desktoplook.h"
-#include "window/planfiles.h"
 #include "page/planpage.h"
 #include "session/plansession.h"
-#include "window/setupwizard.h"
 #include "support/languages.h"
+#include "window/planfiles.h"
+#include "window/setupwizard.h"
 #include "window/wizardwindow.h"
 
 #include <QActionGroup>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "window/pagetable.h"
 #include "page/planpage.h"
 #include "steps/stepmodel.h"
+#include "window/pagetable.h"
 
 #include <QList>
 #include <QObject>

@@ -1,8 +1,8 @@
 #include "window/wizardwindow.h"
 
 #include "session/plansession.h"
-#include "window/setupwizard.h"
 #include "support/languages.h"
+#include "window/setupwizard.h"
 
 #include <QApplication>
 #include <QLocale>
