@@ -8,6 +8,7 @@
 
 #include <QDir>
 #include <QDirIterator>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -69,12 +70,46 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
     return snapshot;
 }
 
-/// What a server writes for itself (facts: files, own files of a node).
-bool isOfServerItself(const ProductProfile &profile, const QString &path)
+/// Nothing else of a snapshot, nor what a server writes for itself (facts: files, own files of a
+/// node).
+bool isForOthers(const ProductProfile &profile, const QString &path)
 {
-    return profile.traits.nodeIdFiles.contains(path) ||
-           path.endsWith("/local-shard-allocation-config.conf"_L1) ||
-           path.contains("/patch0000/"_L1);
+    const auto holdsIt = [&path](const QString &folder) {
+        return path == folder || path.startsWith(folder + u'/');
+    };
+    return std::ranges::any_of(peerPaths(profile), holdsIt) &&
+           !profile.traits.nodeIdFiles.contains(path) &&
+           !path.endsWith("/local-shard-allocation-config.conf"_L1) &&
+           !path.contains("/patch0000/"_L1);
+}
+
+/// In these files an address of a node is its own; elsewhere it may be that of a service there.
+void giveOwnAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
+                      const NodePlan &node)
+{
+    static const QStringList names{u"carbon.xml"_s,
+                                   u"catalina-server.xml"_s,
+                                   u"data-bridge-config.xml"_s,
+                                   u"event-processor.xml"_s,
+                                   u"jmx.xml"_s,
+                                   u"spark-defaults.conf"_s,
+                                   u"wso2server.sh"_s};
+    for (QString NodePlan::*address :
+         {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
+        const auto isOfAnother = [&](const NodePlan &other) {
+            return other.id != peer.id && other.*address == peer.*address;
+        };
+        if ((peer.*address).isEmpty() || peer.*address == "localhost"_L1 ||
+            (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, isOfAnother)))
+            continue; // such as that of a load balancer
+        const QRegularExpression word(
+            u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(peer.*address)));
+        const QString own = (node.*address).isEmpty() ? node.ip : node.*address;
+        for (auto [path, bytes] : files.files.asKeyValueRange()) {
+            if (names.contains(path.section(u'/', -1)))
+                bytes = QString::fromLatin1(bytes).replace(word, own).toLatin1();
+        }
+    }
 }
 
 Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer,
@@ -88,7 +123,7 @@ Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer
                                                      : openSnapshot(peer.snapshot);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
         // A launcher may carry the flags of its roles (facts: launcher, flags).
-        if (isOfServerItself(profile, path) || files->files.value(path).isEmpty() ||
+        if (!isForOthers(profile, path) || files->files.value(path).isEmpty() ||
             (path == profile.launcher && peer.roles != node.roles))
             files->files.remove(path);
     }
@@ -141,9 +176,10 @@ Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const Cluster
     const NodePlan *peer = plan.node(node.like);
     if (peer == nullptr)
         return fail(Text::tr("node \"%1\" is not in the plan").arg(node.like));
-    const Result<Snapshot> files = filesOfPeer(profile, *peer, node);
+    Result<Snapshot> files = filesOfPeer(profile, *peer, node);
     if (!files)
         return tl::unexpected(files.error());
+    giveOwnAddresses(*files, plan, *peer, node);
     NodePlan itself = node;
     itself.like.clear();
     Result<NodeChanges> changes =

@@ -100,13 +100,17 @@ public:
         stageFixedFiles();
     }
 
-    /// Where each node is.
-    void stageHosts(const QList<NodeChanges> &changes)
+    /// Their scripts start, stop and restore.
+    Result<> stageEmptyBundles()
     {
+        const QList<NodeChanges> changes = launcherChanges(m_profile, m_plan);
         const QStringList hosts = ansibleHosts(m_plan);
-        for (qsizetype i = 0; i < hosts.size(); ++i)
-            add(u"host_vars/"_s + hosts[i] + u"/plan.yml"_s,
-                ansibleHostVars(m_profile, m_plan, m_plan.nodes[i], changes[i]));
+        for (qsizetype i = 0; i < hosts.size(); ++i) {
+            if (Result<> staged = stageNode(m_plan.nodes[i], hosts[i], changes[i]); !staged)
+                return staged;
+        }
+        stageHosts(changes);
+        return {};
     }
 
     Result<> stageBundles(ClusterWork work, const BundleProgress &progress)
@@ -181,6 +185,15 @@ private:
         addOnce(all + u"vault.yml"_s, ansibleVault(m_plan), kPrivateFile);
     }
 
+    /// Where each node is.
+    void stageHosts(const QList<NodeChanges> &changes)
+    {
+        const QStringList hosts = ansibleHosts(m_plan);
+        for (qsizetype i = 0; i < hosts.size(); ++i)
+            add(u"host_vars/"_s + hosts[i] + u"/plan.yml"_s,
+                ansibleHostVars(m_profile, m_plan, m_plan.nodes[i], changes[i]));
+    }
+
     void stageClusterFolder()
     {
         for (BundleFile file : clusterFolder(m_profile, m_plan, m_changes)) {
@@ -233,8 +246,9 @@ Result<> checkRollout(const ClusterPlan &plan)
 Result<> writePlaybooks(const ClusterWork &work, const QString &folder)
 {
     AnsibleExport playbooks(work, folder);
-    playbooks.stageHosts(launcherChanges(*work.profile, work.plan));
-    return playbooks.place().map([](const QStringList & /*paths*/) {});
+    return playbooks.stageEmptyBundles()
+        .and_then([&] { return playbooks.place(); })
+        .map([](const QStringList & /*paths*/) {});
 }
 
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,

@@ -15,7 +15,7 @@ Result<> checkRollout(const ClusterPlan &plan);
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
                                    const BundleProgress &progress = {});
 
-/// The same without bundles and cluster/: enough for snapshot.yml.
+/// The same without cluster/, and with bundles that change nothing: it reads no pack.
 Result<> writePlaybooks(const ClusterWork &work, const QString &folder);
 
 } // namespace das

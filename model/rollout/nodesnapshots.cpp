@@ -41,7 +41,7 @@ Result<> startFromSnapshots(ClusterWork &work, const QStringList &nodes, const Q
         NodePlan &node = work.plan.nodes[i];
         if (!nodes.contains(node.id))
             continue;
-        const Result<Snapshot> snapshot = openSnapshot(files[i]);
+        const Result<Snapshot> snapshot = files[i].isEmpty() ? fail({}) : openSnapshot(files[i]);
         if (!snapshot && !files[i].isEmpty())
             return tl::unexpected(snapshot.error());
         const bool isNew = !snapshot || editedFiles(*snapshot, *work.profile).isEmpty();
@@ -52,9 +52,10 @@ Result<> startFromSnapshots(ClusterWork &work, const QStringList &nodes, const Q
                                  "takes (\"like\")")
                             .arg(node.id));
         }
-        if (isNew && work.source.isEmpty() && (!snapshot || !node.like.isEmpty()))
+        const bool startsFromPack = !snapshot || (isNew && !node.like.isEmpty());
+        if (startsFromPack && work.source.isEmpty())
             return fail(Text::tr("%1 is a new node; choose a product pack").arg(node.id));
-        node.snapshot = isNew && !work.source.isEmpty() ? QString() : files[i];
+        node.snapshot = startsFromPack ? QString() : files[i];
     }
     return {};
 }

@@ -8,8 +8,8 @@ namespace das {
 bool needsSnapshots(const ClusterWork &work);
 
 /// Lets these nodes start from their snapshots in `folder`, where snapshot.yml has put them; one
-/// without, or with stock files, starts from the pack. Fails where that would lose the settings of
-/// a node that the plan has a snapshot of, or where there is no pack.
+/// without, or a new one that is like another, starts from the pack. Fails where that would lose
+/// the settings of a node that the plan has a snapshot of, or where there is no pack.
 Result<> startFromSnapshots(ClusterWork &work, const QStringList &nodes, const QString &folder);
 
 /// The ids of the nodes whose files new ones take.

@@ -135,7 +135,11 @@ Result<> RemoteImport::run(const std::function<bool()> &shouldContinue)
         return {};
     for (; !m_waiting.isEmpty(); m_waiting.removeFirst()) {
         const Host host = m_waiting.first();
-        const Result<> visited = visit(host, shouldContinue);
+        Result<> visited = visit(host, {}, shouldContinue);
+        if (m_question == Question::SudoPassword && !m_access.sudoPassword.isEmpty()) {
+            ask(Question::None, {}); // only a host that asks for it gets it
+            visited = visit(host, m_access.sudoPassword, shouldContinue);
+        }
         if (!shouldContinue())
             return fail(Text::tr("stopped; nothing was changed"));
         if (m_question == Question::SudoPassword)
@@ -200,7 +204,8 @@ bool RemoteImport::asksForKeys(const std::function<bool()> &shouldContinue)
     return !subjects.isEmpty();
 }
 
-Result<> RemoteImport::visit(const Host &host, const std::function<bool()> &shouldContinue)
+Result<> RemoteImport::visit(const Host &host, const QString &sudoPassword,
+                             const std::function<bool()> &shouldContinue)
 {
     QProcess ssh;
     ssh.start(u"ssh"_s, sshArguments(m_access.settings).value_or(QStringList()) +
@@ -208,7 +213,7 @@ Result<> RemoteImport::visit(const Host &host, const std::function<bool()> &shou
                                         u"-l"_s, host.user, host.name, u"sh"_s});
     if (!ssh.waitForStarted())
         return fail(ssh.errorString(), u"ssh"_s);
-    ssh.write(commandsFor(host.home, m_snapshots.value(0).home, m_access.sudoPassword));
+    ssh.write(commandsFor(host.home, m_snapshots.value(0).home, sudoPassword));
     ssh.closeWriteChannel();
     const QDeadlineTimer deadline(kHostBudget);
     waitForEnd(ssh, [&] {
@@ -217,7 +222,7 @@ Result<> RemoteImport::visit(const Host &host, const std::function<bool()> &shou
     if (ssh.exitStatus() != QProcess::NormalExit)
         return fail(Text::tr("sent no snapshot in time"), host.name);
     const QString said = QString::fromUtf8(ssh.readAllStandardError()).trimmed();
-    if (ssh.exitCode() == kSudoRefused && m_access.sudoPassword.isEmpty())
+    if (ssh.exitCode() == kSudoRefused && sudoPassword.isEmpty())
         ask(Question::SudoPassword, {host.name});
     if (ssh.exitCode() != 0)
         return fail(oneLine(said.section(u'\n', -1)).remove(u"snapshot.sh: "_s), host.name);

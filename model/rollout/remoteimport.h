@@ -45,7 +45,8 @@ private:
     };
 
     bool asksForKeys(const std::function<bool()> &shouldContinue);
-    Result<> visit(const Host &host, const std::function<bool()> &shouldContinue);
+    Result<> visit(const Host &host, const QString &sudoPassword,
+                   const std::function<bool()> &shouldContinue);
     void findMembers();
     void ask(Question question, const QStringList &subjects);
 

@@ -75,7 +75,7 @@ public:
     {
     }
 
-    /// Without `work`, only what snapshot.yml and logs.yml need; else with its bundles.
+    /// Without `work`, with bundles that change nothing; else with its bundles.
     Result<> write(const ClusterWork *work)
     {
         if (!m_folder.isValid())
@@ -151,6 +151,10 @@ public:
     /// Makes the bundles of these nodes from what they have now. False where one cannot tell.
     Result<bool> writeFromSnapshots(ClusterWork work, QStringList nodes)
     {
+        for (NodePlan &node : work.plan.nodes) {
+            if (m_access.leftOut.contains(node.id))
+                node.like.clear(); // its bundle is not used
+        }
         for (const bool withSecrets : {false, true}) {
             const Result<QString> folder = takeSnapshots(nodes, withSecrets);
             if (!folder || folder->isEmpty())
@@ -158,6 +162,11 @@ public:
             if (const Result<> started = startFromSnapshots(work, nodes, *folder); !started)
                 return tl::unexpected(started.error());
             nodes = peersOfNewNodes(work.plan);
+            for (const QString &peer : std::as_const(nodes)) {
+                if (m_access.leftOut.contains(peer))
+                    return fail(
+                        Text::tr("%1 cannot be skipped: a new node takes its settings").arg(peer));
+            }
             if (nodes.isEmpty() || work.isPreview)
                 break;
         }
@@ -474,7 +483,9 @@ Result<RolloutEnd> rollout(ClusterWork work, RolloutKind kind, const RolloutAcce
         return playbooks.run(
             {.playbook = u"logs.yml"_s, .variables = {{u"das_logs"_s, access.logFolder}}}, false);
     const Result<bool> isWritten =
-        hasBundles ? true : playbooks.writeFromSnapshots(work, playbooks.reachedNodes());
+        hasBundles || kind == RolloutKind::PutBack
+            ? true
+            : playbooks.writeFromSnapshots(work, playbooks.reachedNodes());
     if (!isWritten || !*isWritten)
         return isWritten.map([&playbooks](bool) { return playbooks.end(false); });
     if (kind == RolloutKind::Look)

@@ -2,14 +2,23 @@
 
 #include "apply/homechanges.h"
 #include "pack/packproduct.h"
+#include "pack/snapshot.h"
 #include "support/text.h"
 
 #include <QFileInfo>
+#include <QSysInfo>
 
 namespace das {
 
 Result<NodeChanges> WorkChanges::of(const NodeStart &start)
 {
+    if (start.path == start.node.home && !start.node.snapshot.isEmpty()) {
+        // This computer may have a folder of the same name.
+        const Result<Snapshot> snapshot = openSnapshot(start.node.snapshot);
+        if (snapshot && snapshot->host != QSysInfo::machineHostName())
+            return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")
+                            .arg(start.node.id, snapshot->host));
+    }
     if (!m_pack || m_path != start.path) {
         Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, start.path);
         if (!pack)

@@ -251,7 +251,7 @@ fi
 if [ "$refused" = 1 ]; then
     refuse "nothing was changed in $home"
 fi
-if [ -z "$check" ]; then
+if [ -z "$check" ] && [ "$from_snapshot" = 0 ]; then
     each_file close_file || exit 3
 fi
 if [ "$changes" = 0 ]; then

@@ -24,7 +24,7 @@ fill_file() { # MODE BEFORE AFTER PATH
     filled=$into/$4
     if [ "$2" != - ] && ! as_owner test -r "$home/$4"; then
         refuse "$home/$4 is missing or cannot be read"
-    elif [ "$2" = "$3" ]; then # the plan needs it as it was
+    elif [ "$2" = "$3" ] && [ ! -e "$made" ]; then # the plan needs it as it was
         is_as_in_snapshot "$2" "$4" || outdated "$4"
         return
     elif [ "$(hash_of "$made")" != "$3" ]; then

@@ -5,6 +5,8 @@ secrets_program='
 function mark(value,    lines, count, i, out) {
     if (value == "wso2carbon" || (value == "admin" && ENVIRON["das_path"] ~ /user-mgt\.xml$/))
         return value # of every pack: `check` warns of them
+    if (value == "password" && has_aliases)
+        return value # it stands in for one in Secure Vault
     count = split(value, lines, "\n")
     for (i = 1; i <= count; i++) {
         if (match(lines[i], /[^ \t\r](.*[^ \t\r])?/)) {
@@ -16,21 +18,50 @@ function mark(value,    lines, count, i, out) {
     return out
 }
 
+# The text of an element, behind the comments at its beginning.
+function measure_text(rest,    end) {
+    while (match(rest, /^[ \t\r\n]*<!--/) && (end = index(rest, "-->")) > 0) {
+        skip += end + 2
+        rest = substr(rest, end + 3)
+    }
+    if (match(rest, /^[ \t\r\n]*<!\[cdata\[/)) {
+        skip += RLENGTH
+        size = index(rest, "]]>") - 1 - RLENGTH
+        return
+    }
+    size = index(rest, "<") - 1
+    end = index(rest, "-->")
+    if (end > 0 && end < size && substr(rest, size + 1, 2) != "</")
+        size = end - 1 # a tag in a comment
+}
+
+# The value of NAME=, which ends at a separator like the one before the name.
+function measure_option(lead, rest,    ends, entity, end) {
+    ends = lead ~ /^[?&]/ ? "&" : lead ~ /^[(,]/ ? "),&" : is_xml ? ";&" : " \t\047\\\\"
+    entity = lead ~ /^[?&]/ ? "lt|gt|quot|apos" : "lt|gt|quot|apos|amp"
+    end = index(rest, ">")
+    if (!is_xml || (end > 0 && end < index(rest "<", "<")))
+        ends = ends "\047" (is_xml ? ">" : "") # in a tag or a comment
+    if (match(rest, /^[{][^}<>\r\n]+/) || match(rest, "^([^\r\n\"<" ends "]|&(" entity ");)+"))
+        size = RLENGTH
+    while (size > 0 && substr(rest, size, 3) ~ /^-->|^->/)
+        size--
+}
+
 # Sets `skip` and `size` to where the secret is in `rest`, which follows `lead`.
 function measure(kind, lead, rest,    end) {
     skip = size = 0
-    if (kind == "text" && substr(rest, 1, 9) == "<![cdata[") {
-        skip = 9
-        size = index(rest, "]]>") - 10
-    } else if (kind == "text") {
-        size = index(rest, "<") - 1
-        end = index(rest, "-->")
-        if (end > 0 && end < size && substr(rest, size + 1, 2) != "</")
-            size = end - 1 # a tag in a comment
+    if (kind == "text") {
+        measure_text(rest)
+    } else if (kind == "option") {
+        measure_option(lead, rest)
     } else if (kind == "quoted" || (kind == "value" && lead substr(rest, 1, index(rest, ">")) ~ named)) {
-        size = index(rest, substr(lead, length(lead))) - 1
-        if (ENVIRON["das_path"] ~ /\.xml$/ && substr(rest, 1, size) ~ /</)
+        size = index(rest, substr(lead, length(lead))) - 1 - (lead ~ /\\.$/)
+        if (is_xml && substr(rest, 1, size) ~ /</)
             size = 0 # a quotation mark in a comment
+    } else if (kind == "echo") {
+        if (match(rest, /^[^\n]*password-(tmp|persist)/) && match(substr(rest, 1, RLENGTH), /.*[>|]/))
+            size = RLENGTH - 1 # that of the keystore, for Secure Vault
     } else if (kind == "comment" || kind == "remark") {
         end = match(rest, kind == "remark" ? "\n" : "-->|<|>")
         if (match(substr(rest, 1, end - 1), /password|passwd|passphrase|pwd/)) {
@@ -39,9 +70,7 @@ function measure(kind, lead, rest,    end) {
         }
     } else if (kind == "line" && match(rest, /^[^\n]*/)) {
         size = RLENGTH
-        if (substr(rest, 1, size) ~ /\.xml\/\//)
-            size = 0 # where an alias of Secure Vault leads
-        else if (substr(rest, 1, size) ~ /^\[.*\][ \t\r]*$/ && match(rest, /^[^\n]*\]/)) {
+        if (substr(rest, 1, size) ~ /^\[.*\][ \t\r]*$/ && match(rest, /^[^\n]*\]/)) {
             skip = 1 # the brackets tell that it is not encrypted yet
             size = RLENGTH - 2
         }
@@ -70,29 +99,34 @@ function hide(start, kind,    lower, out, lead) {
 function hidden(whole,    end, word, gap, quote, rest) {
     text = "\n" whole "\n"
     secrets = 0
-    end = "(password|passwd|passphrase|pass|pwd|secret|token|credentials?|(secret|access|api|license|associationserver)[._-]?key)"
+    has_aliases = index(whole, ":secretAlias")
+    if (ENVIRON["das_path"] ~ /cipher-text\.properties$/)
+        hide("\n[^\n=:[]*([=:]|[ \t])[ \t]*", "line")
+    if (ENVIRON["das_path"] ~ /cipher-(text|tool)\.properties$/) # the second has aliases only
+        return substr(text, 2, length(text) - 2)
+    end = "(password[0-9]?|passwd|passphrase|pass|pwd|_pw|secret|token|credentials?|authorization|account[.]key[a-z0-9.]*|" \
+        "(secret|access|api|license|associationserver)[._-]?key)"
     word = "[a-z0-9_:.-]*" end
     gap = "[ \t\r\n]*"
     quote = "[\"\047]"
     named = "(name|key|id)" gap "=" gap quote "[^\"\047<>]*" end quote
     rest = "([^<>]*[^/<>])?>"
-    if (ENVIRON["das_path"] ~ /\.xml$/) {
+    is_xml = ENVIRON["das_path"] ~ /\.xml$/
+    if (is_xml) {
         hide("<(!--)?" word "([ \t\r\n]" rest "|>)", "text")
         hide(named rest, "text")
         hide(end gap "</name>" gap "<value>", "text")
         hide("<[^<>]*[ \t\r\n]value" gap "=" gap quote, "value")
         hide(end gap "=" gap quote, "quoted")
         hide("<!--", "comment")
-    } else if (ENVIRON["das_path"] ~ /cipher-text\.properties$/) {
-        hide("\n[ \t#!]*[a-z0-9_.-]+[ \t]*[=:][ \t]*", "line")
     } else {
-        hide("-d" word "=" quote, "quoted")
+        hide(end "=\\\\?" quote, "quoted")
+        hide("(echo|printf)[ \t]", "echo")
         hide("\n[ \t#!]*(export[ \t]+)?([a-z_][a-z0-9_.-]*)?" end "([ \t]*[=:][ \t]*|[ \t]+)", "line")
         hide("\n[ \t]*#+[ \t]", "remark")
     }
-    hide("-d" word "=", "^[^ \t\r\n\"\047<>]+")
-    hide("[?&;:]" word "=[{]", "^[^}<>\r\n]+")
-    hide("[?&;:]" word "=", "^[^ \t\r\n\"\047<>&;{]+")
+    hide("-d" word "=", "^[^ \t\r\n\"\047<>\\\\]+")
+    hide("(&amp;|[?&;:,(> \t\n])" word "=", "option")
     hide("://[^ \t\r\n/:@\"\047<>]*:", "^[^ \t\r\n/\"\047<>]+@")
     hide("jdbc:oracle:[a-z]+:[^ \t\r\n/@\"\047<>]+/", "^[^ \t\r\n<>@]+@")
     return substr(text, 2, length(text) - 2)

@@ -34,19 +34,32 @@ enter() {
     [ -x "$folder" ] || deny "$folder"
     [ -d "$home" ] || return 1
     [ "$(id -u)" != 0 ] || find_owner
-    for folder in $configurations; do
-        for part in "${folder%%/*}" "${folder%/*}" "$folder" "$folder/analytics" "$folder/datasources"; do
-            as_owner test ! -d "$home/$part" -o -x "$home/$part" || deny "$home/$part"
-        done
-        ! as_owner test -f "$home/$folder/analytics/analytics-config.xml" || return 0
+    for configuration in $configurations; do
+        sign=$(paths "$configuration/analytics/analytics-config.xml") || deny "$home/$configuration"
+        [ -z "$sign" ] || return 0
     done
     return 1
 }
 
-# Prints the files of the home that fit these patterns, and those in such folders.
+# Prints the files of the home that fit these patterns, and those in such folders. Fails where a folder is closed.
 paths() {
     # shellcheck disable=SC2016 # for the other shell
-    as_owner sh -c 'cd -- "$0" && for one in $1; do [ ! -e "$one" ] || find -H "$one" -type f -o -type l; done' "$home" "$1" | sort -u
+    as_owner sh -c 'cd -- "$0" && for one in $1; do
+        there=./$one
+        until [ -e "$there" ]; do there=${there%/*}; done
+        [ ! -d "$there" ] || { [ -r "$there" ] && [ -x "$there" ]; } || exit 1
+        [ ! -e "$one" ] || find -H "$one" -type f -o -type l || exit 1
+    done' "$home" "$1"
+}
+
+# Prints the files in which the aliases of Secure Vault stand.
+aliased() {
+    case $configuration in
+    */analytics/conf) server=${configuration%conf} ;;
+    *) server= ;;
+    esac
+    as_owner cat -- "$home/$configuration/security/cipher-tool.properties" 2>/dev/null |
+        sed -n "s|^[^#=:]*[=:] */*\([A-Za-z][A-Za-z0-9/_-]*\.xml\)//.*|$server\1|p"
 }
 
 send() { # PATH
@@ -63,6 +76,8 @@ send() { # PATH
 }
 
 print_snapshot() {
+    [ "$secrets" = kept ] || files="$files $folders"
+    { names=$(paths "$listed") && sent=$(paths "$files $(aliased)"); } || deny "a folder in $home"
     printf 'das-setup-snapshot 1\nhost %s\nhome %s\nsecrets %s\n' "$(uname -n)" "$home" "$secrets"
     servers | while read -r process folder; do
         # shellcheck disable=SC3013 # every shell of today has it
@@ -70,9 +85,8 @@ print_snapshot() {
         tr '\0' '\n' <"/proc/$process/cmdline" | grep -E -x -e '-Ddisable[A-Za-z]+=(true|false)' | sed 's/^/option /'
         echo "running yes"
     done
-    paths "$listed" | sed 's/^/name /'
-    [ "$secrets" = kept ] || files="$files $folders"
-    paths "$files" | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
+    printf '%s\n' "$names" | sed -n 's/^./name &/p'
+    printf '%s\n' "$sent" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
         send "$path" </dev/null || exit
     done || exit
     echo end

@@ -1,4 +1,5 @@
 #include "cli/cli.h"
+#include "document/planedit.h"
 #include "document/secretvalues.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
@@ -13,6 +14,8 @@
 
 #include <QProcess>
 #include <QTest>
+
+#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -35,6 +38,11 @@ void put(const QString &path, const QByteArray &bytes)
 void append(const QString &path, const QByteArray &bytes)
 {
     put(path, readFile(path).value_or(QByteArray()) + bytes);
+}
+
+bool isXml(const QByteArray &part)
+{
+    return decodeDocument(DocumentKind::Xml, "<a>" + part + "</a>", {}).has_value();
 }
 
 CliRun shell(const QStringList &arguments, const QString &path = {})
@@ -133,6 +141,8 @@ class TestSnapshots : public QObject {
         put(home(peer) + kConf + u"analytics/local-shard-allocation-config.conf"_s, "0,NORMAL");
         put(home(peer) + u"/repository/components/patches/patch0000/a.jar"_s, "backup");
         put(home(peer) + u"/repository/components/patches/patch0042/a.jar"_s, "patched");
+        put(home(peer) + kConf + u"etc/jmx.xml"_s,
+            "<HostName>" + m_plan.node(peer)->ip.toUtf8() + "</HostName>");
     }
 
     void verifyIsLike(const QString &peer) const
@@ -141,6 +151,8 @@ class TestSnapshots : public QObject {
         for (const QString &file : {kKeystore, kConf + u"user-mgt.xml"_s,
                                     u"/repository/components/patches/patch0042/a.jar"_s})
             QCOMPARE(readFile(added + file), readFile(home(peer) + file));
+        QCOMPARE(readFile(added + kConf + u"etc/jmx.xml"_s).value(),
+                 "<HostName>192.0.2.99</HostName>");
         QVERIFY(!QFile::permissions(added + kKeystore).testFlag(QFile::ReadOther));
         const QByteArray axis2 = readFile(added + kConf + u"axis2/axis2.xml"_s).value();
         QVERIFY(axis2.contains("\"localMemberHost\">192.0.2.99<"));
@@ -169,7 +181,8 @@ private slots:
         for (const char *text :
              {"<SvnPassword>Qq&amp;Zz</SvnPassword>",
               "<a:password b='c'>\r\n Qq\r\n Zz </a:password>",
-              "<password><![CDATA[Qq<Zz]]></password>", "<password>Qq-->Zz</password>",
+              "<password><![CDATA[Qq<Zz]]></password>",
+              "<password>Qq-->Zz</password>",
               "<Property name=\"ConnectionPassword\">Qq \xe4 Zz</Property>",
               "<parameter name='secretKey' locked=\"true\">Qq</parameter>",
               "<property name=\"password\" value=\"Qq'Zz\"/>",
@@ -178,18 +191,29 @@ private slots:
               "<Connector keystorePass=\"Qq Zz\"/>",
               "<url>jdbc:mysql://db/a?user=b&amp;password=Qq&amp;trustStorePassword=Zz</url>",
               "<url>jdbc:sqlserver://db;password={Qq;Zz}</url>",
-              "<url>jdbc:db2://db:50000/a:password=Qq;</url>", "<url>http://a:Qq@Zz@svn/</url>",
+              "<url>jdbc:db2://db:50000/a:password=Qq;</url>",
+              "<url>http://a:Qq@Zz@svn/</url>",
               "<url>jdbc:oracle:thin:a/Qq@db</url>",
               "<!-- the password was Qq,\n the new password is Zz -->",
-              "<!--password>Qq</password-->"})
+              "<!--password>Qq</password-->",
+              "<password>\n <![CDATA[Qq]]></password>",
+              "<password><!-- of production -->Qq</password>",
+              "<a>ssl.trustStorePassword=Qq;b=c;\n password=Zz</a>",
+              "<url>jdbc:sqlserver://db;user=a; password=Qq&amp;Zz</url>",
+              "<url>jdbc:mysql://db/a?password=Qq; 'Zz</url>",
+              "<url>jdbc:mysql://(host=db,password=Qq)/a</url>",
+              "<a url='b?password=Qq'/><!-- token=Zz-->"})
             row("repository/conf/carbon.xml", text);
         for (const char *text : {"spark.authenticate.secret  Qq Zz", "a.password = Qq\\Zz\r\n",
                                  "spark.driver.extraJavaOptions -Da.keyStorePassword=Qq;Zz -Db=c"})
             row("repository/conf/analytics/spark/spark-defaults.conf", text);
-        for (const char *text : {"export DB_PASSWORD='Qq Zz'", "java -Da.password=\"Qq Zz\" \\\n b",
-                                 "# the old password: Qq"})
+        for (const char *text :
+             {"export DB_PASSWORD='Qq Zz'", "java -Da.password=\"Qq Zz\" \\\n b",
+              "# the old password: Qq", "echo 'Qq>Zz' > $CARBON_HOME/password-tmp",
+              "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"", "export A=1 DB_PASSWORD=Qq && PASS='Zz'"})
             row("bin/wso2server.sh", text);
-        row("repository/conf/security/cipher-text.properties", "Any.Alias=[Qq]Zz]\nOther=Qq==");
+        row("repository/conf/security/cipher-text.properties",
+            "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
     }
     void no_secret_leaves_and_all_come_back()
     {
@@ -207,6 +231,8 @@ private slots:
             QVERIFY2(!hidden.contains("Qq") && !hidden.contains("Zz"),
                      (hidden + taken.err).constData());
             QCOMPARE(hidden.count('\n'), text.count('\n'));
+            if (file.endsWith(".xml"_L1) && isXml(text))
+                QVERIFY2(isXml(hidden), hidden.constData());
             put(path(u"hidden"_s), hidden);
             const CliRun filled = shell(
                 {u"-c"_s,
@@ -230,6 +256,11 @@ private slots:
             QVERIFY2(taken.exitCode == 0, taken.err.constData());
             const Snapshot snapshot = readSnapshots(taken.out, {}).value().value(0);
             QCOMPARE_GT(snapshot.files.size(), 10);
+            // Secure Vault needs the files of its aliases.
+            const QStringList paths = snapshot.files.keys();
+            const QByteArray aliases = snapshot.files[paths.filter(u"cipher-tool"_s).value(0)];
+            for (const char *name : {"analytics-data-config.xml", "data-bridge-config.xml"})
+                QCOMPARE(paths.filter(QLatin1StringView(name)).size(), aliases.contains(name));
             for (auto [name, bytes] : snapshot.files.asKeyValueRange()) {
                 QByteArray known = bytes;
                 for (const QString &place : placesOfSecrets(bytes))
@@ -347,6 +378,24 @@ private slots:
         QVERIFY(!QFile::exists(path(u"zips"_s)));
     }
 
+    void a_cluster_with_secure_vault_has_no_difference()
+    {
+        setUpByHand();
+        m_plan.cluster.secureVault = true;
+        save();
+        QCOMPARE(runVerb({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        // As ciphertool.sh leaves them.
+        const QString encrypt =
+            uR"(sed -i 's/=\[.*/=Zm9v/' $0/*/repository/conf/security/cipher-text.*)"_s;
+        QCOMPARE(shell({u"-c"_s, encrypt, path(u"homes"_s)}).exitCode, 0);
+        import();
+        QVERIFY(m_plan.cluster.secureVault);
+        qunsetenv(kDatabasePasswordVariable);
+        qunsetenv(kSvnPasswordVariable);
+        const CliRun diff = runVerb({u"diff"_s, planFile()});
+        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+    }
+
     void a_new_node_takes_what_its_peer_has_from_a_snapshot_with_secrets()
     {
         setUpByHand();
@@ -374,6 +423,44 @@ private slots:
             QVERIFY2(run.exitCode == ExitDone, run.err.constData());
             verifyIsLike(u"indexer1"_s);
         }
+    }
+
+    void a_peer_s_snapshot_brings_no_other_files_and_serves_the_peer_too()
+    {
+        setUpByHand();
+        import();
+        addNodeLike(u"indexer1"_s);
+        takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
+        const QString file = path(u"indexer1"_s + kSnapshotSuffix);
+        put(file, readFile(file).value().chopped(4) + "file 1 .profile\n:\nend\n");
+        bundle(u"indexer3"_s);
+        QVERIFY(!QFile::exists(path(u"indexer3/.profile"_s)));
+        bundle(u"indexer1"_s);
+        QCOMPARE(applyBundle(u"indexer1"_s).exitCode, 0);
+    }
+
+    void a_folder_of_the_same_name_is_not_the_node()
+    {
+        setUpByHand();
+        import();
+        const QString file = path(u"receiver1"_s + kSnapshotSuffix);
+        put(file, readFile(file).value().replace("\nhost ", "\nhost other-"));
+        const CliRun run = runVerb({u"apply"_s, planFile()});
+        QVERIFY2(run.err.contains("receiver1 is on another host"), run.err.constData());
+    }
+
+    void a_closed_folder_is_not_passed_over()
+    {
+        if (::geteuid() != 0)
+            QSKIP("only root can become another user");
+        QVERIFY_OK(test::StandInPack(u"wso2das-3.1.0"_s).writeTo(home(u"closed"_s)));
+        const CliRun run = shell(
+            {u"-c"_s,
+             u"chmod -R a+rX $0 && chmod 700 $1/repository/conf/axis2 && setpriv --reuid=65534 sh "
+             "$0/snapshot.sh $1"_s,
+             m_folder->path(), home(u"closed"_s)});
+        QCOMPARE(run.exitCode, 4);
+        QCOMPARE(run.out, QByteArray());
     }
 
     void every_product_is_read_from_its_snapshot()

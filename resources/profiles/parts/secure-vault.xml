@@ -84,6 +84,6 @@
         <uncomment id="vault.text.fileSystemDb" at="Datasources.WSO2_ANALYTICS_FS_DB.Configuration.Password"
                    value="${eventStore.plainPassword}" secret="true" when="eventStore.hasPassword vault.coversStores eventStore.isDatabase product.hasFileSystem" why="The password, before ciphertool.sh encrypts it"/>
         <uncomment id="vault.text.sync" at="Carbon.DeploymentSynchronizer.SvnPassword" value="${vault.svnPassword}"
-                   secret="true" when="sync.isSvn" why="The Subversion password, before ciphertool.sh encrypts it"/>
+                   secret="true" when="sync.isSvn svn.hasPassword" why="The Subversion password, before ciphertool.sh encrypts it"/>
     </file>
 </part>
