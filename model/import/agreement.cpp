@@ -208,7 +208,7 @@ std::optional<QString> agreeOn(const SharedValue &value, ImportNotes &notes)
     notes.places.insert(value.key, first->value.place);
     QList<Observation> agreeing = observations;
     agreeing.removeIf([&agreed](const Observation &each) { return each.value.text != agreed; });
-    if (!agreed.isEmpty())
+    if (!agreed.isEmpty() && value.key != "mount"_L1 + agreed) // onto its own path is no news
         notes.settings.append(
             settingOf(nameOf(value, *first), agreeing, notes, !value.where.isEmpty()));
     for (const Observation &observation : observations) {

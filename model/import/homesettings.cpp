@@ -59,13 +59,6 @@ void addLeft(const QString &name, const QList<Observation> &observations, Import
         notes.settings.append(settingOf(name, seen, notes, false));
 }
 
-/// What every home has, or has by the plan, is no news.
-bool isUsual(const HomeSetting &setting, const QString &storeKind)
-{
-    return !setting.isPlanned &&
-           (setting.value == storeKind || setting.name.endsWith(u' ' + setting.value));
-}
-
 } // namespace
 
 HomeSetting settingOf(const QString &name, const QList<Observation> &observations,
@@ -96,8 +89,9 @@ void readLeft(const HomeFiles &files, qsizetype node, ImportNotes &notes)
 void findSettings(ImportNotes &notes)
 {
     const QString storeKind = majorityOf(notes.observations.value(u"eventStore/kind"_s));
-    notes.settings.removeIf(
-        [&storeKind](const HomeSetting &setting) { return isUsual(setting, storeKind); });
+    notes.settings.removeIf([&storeKind](const HomeSetting &setting) {
+        return !setting.isPlanned && setting.value == storeKind;
+    });
     for (const qsizetype node : notes.configured()) {
         for (const NodeRow &row : nodeRows())
             notes.settings.append(settingOf(

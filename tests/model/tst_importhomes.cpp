@@ -5,6 +5,7 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "support/editedhomes.h"
+#include "support/languages.h"
 #include "support/resultmacros.h"
 
 #include <QFileInfo>
@@ -357,6 +358,12 @@ private slots:
         const HomeSetting domain{u"the cluster domain"_s, homes.plan.cluster.domain, u"all 7"_s,
                                  u"axis2.xml"_s, true};
         QVERIFY(imported->settings.contains(domain));
+
+        useLanguage(u"ar"_s, Values::Isolated);
+        const auto inArabic = importHomes(homes.opened);
+        useLanguage(u"en"_s);
+        QVERIFY_OK(inArabic);
+        QCOMPARE(inArabic->settings.size(), imported->settings.size());
     }
 
     void members_of_one_role_are_no_mistake()
