@@ -1,5 +1,6 @@
 #include "export/connections.h"
 
+#include "plan/databaseservers.h"
 #include "support/text.h"
 
 #include <QSet>
@@ -55,7 +56,7 @@ QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &p
     QList<Connection> found;
     for (const DatabaseConnection &connection : plan.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
-            found.append({host.name, QString::number(host.port), connection.type->title});
+            found.append({host.name, QString::number(host.port), serverTitle(plan, connection)});
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);

@@ -4,6 +4,7 @@
 #include "export/nodescripts.h"
 #include "export/runbooksteps.h"
 #include "export/vaultsteps.h"
+#include "plan/databaseservers.h"
 #include "profile/ports.h"
 #include "profile/startline.h"
 #include "support/shellquote.h"
@@ -104,8 +105,10 @@ QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty())
             hints.append(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
-                profile.driverFolder, markdownCode(connection.driverClass), connection.type->driver,
-                connection.type->advice));
+                profile.driverFolder, markdownCode(connection.driverClass),
+                driverTitle(plan, connection),
+                unsupportedScheme(plan, connection).isEmpty() ? QString(connection.type->advice)
+                                                              : QString()));
     }
     hints.removeDuplicates();
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())

@@ -3,6 +3,7 @@
 #include "apply/backupset.h"
 #include "export/databasesql.h"
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "support/languages.h"
 #include "support/oneline.h"
 #include "topology/diagrampage.h"
@@ -67,7 +68,7 @@ QString databasesHtml(const ClusterPlan &plan)
 {
     QList<QStringList> rows;
     for (const DatabaseConnection &connection : plan.connections) {
-        const QString server = u"%1, %2:%3"_s.arg(connection.type->title, connection.host,
+        const QString server = u"%1, %2:%3"_s.arg(serverTitle(plan, connection), connection.host,
                                                   QString::number(connection.port));
         for (const PlannedDatabase &database : plannedDatabases(onlyOn(plan, connection)))
             rows.append({u"<b>%1</b>"_s.arg(escaped(database.name)), escaped(database.purpose),

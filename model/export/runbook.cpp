@@ -43,13 +43,16 @@ QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
         const int pools = connectionPools(&profile, server);
         if (databases == 0)
             continue;
+        const QString limit = unsupportedScheme(plan, connection).isEmpty()
+                                  ? markdownCode(connection.type->limit)
+                                  : u"the connection limit"_s;
         lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4 "
-                 "databases, with about %5 connections each%6. For %7 nodes, set `%8` above "_s.arg(
-                     connection.type->title, markdownText(placeOf(connection)),
+                 "databases, with about %5 connections each%6. For %7 nodes, set %8 above "_s.arg(
+                     serverTitle(plan, connection), markdownText(placeOf(connection)),
                      markdownCode(connection.user), QString::number(databases),
                      QString::number(kConnectionsPerPool),
                      pools > databases ? u", plus as many for the index data"_s : QString(),
-                     QString::number(plan.nodes.size()), connection.type->limit) +
+                     QString::number(plan.nodes.size()), limit) +
                  QString::number(pools * kConnectionsPerPool * plan.nodes.size()) +
                  u". Add some for Spark on the analyzers.\n"_s;
     }
@@ -61,7 +64,7 @@ QString driversOf(const ClusterPlan &plan)
 {
     QStringList drivers;
     for (const DatabaseConnection &connection : plan.connections)
-        drivers.append(connection.type->driver);
+        drivers.append(driverTitle(plan, connection));
     drivers.removeDuplicates();
     return drivers.join(u" and "_s);
 }
@@ -179,10 +182,12 @@ QString databasesTable(const ClusterPlan &plan)
 /// What -Dsetup does and does not do for this version (facts: databases, tables).
 QString setupOption(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    if (!isMySql(*plan.connection().type))
+    if (!isMySql(*plan.connection().type) || !unsupportedScheme(plan, plan.connection()).isEmpty())
         return {};
     QString text =
         u"\n"
+        "Create them before the first start. Otherwise the server creates the "
+        "registry's tables with the script for MySQL 5.6.\n\n"
         "### Alternative: create the tables with `-Dsetup`\n\n"
         "On MySQL 5.6 and MariaDB, %1 add `-Dsetup` to the **first** start command of "
         "**every** node. It creates the tables in all empty databases.\n\n"
@@ -208,11 +213,6 @@ QString databases(const ProductProfile &profile, const ClusterPlan &plan,
     return u"\n## 2. Databases\n"_s + databasesTable(plan) +
            sections(plan, steps, {RunbookTopic::Databases}) +
            u"\nTo create them by hand, run the commands in this script.\n"_s +
-           (isMySql(*plan.connection().type)
-                ? u"\n"
-                  "Create them before the first start. Otherwise the server creates the "
-                  "registry's tables with the script for MySQL 5.6.\n"_s
-                : QString()) +
            setupOption(profile, plan) + sections(plan, steps, {RunbookTopic::EventStore});
 }
 

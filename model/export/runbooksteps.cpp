@@ -4,6 +4,7 @@
 #include "export/databasescript.h"
 #include "export/nodefiles.h"
 #include "export/vaultsteps.h"
+#include "plan/databaseservers.h"
 #include "profile/startline.h"
 #include "support/shellquote.h"
 #include "support/text.h"
@@ -39,7 +40,8 @@ RunbookStep prepareNodes(const ProductProfile &profile, const ClusterPlan &plan)
                       Text::tr("%1, unpacked and never started").arg(profile.title)};
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty())
-            needs.append(Text::tr("%1 in %2").arg(connection.type->driver, profile.driverFolder));
+            needs.append(
+                Text::tr("%1 in %2").arg(driverTitle(plan, connection), profile.driverFolder));
     }
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
         needs += {Text::tr("SVNKit in %1").arg(profile.bundleFolder),
@@ -71,7 +73,7 @@ RunbookStep makeDatabases(const ClusterPlan &plan)
             Text::tr("Create the databases"),
             Text::tr("Run once, in the cluster folder. The host needs the %1 client and an "
                      "installation folder.")
-                .arg(plan.connection().type->title),
+                .arg(serverTitle(plan, plan.connection())),
             {{{}, u"sh %1 %2"_s.arg(kDatabasesScript, home)}}};
 }
 

@@ -74,6 +74,19 @@ QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &con
     return scheme;
 }
 
+QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
+{
+    const QString scheme = unsupportedScheme(plan, connection);
+    return scheme.isEmpty() ? QString(connection.type->title) : scheme.section(u':', 1).toUpper();
+}
+
+QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
+{
+    return unsupportedScheme(plan, connection).isEmpty()
+               ? QString(connection.type->driver)
+               : serverTitle(plan, connection) + " JDBC"_L1;
+}
+
 QList<DatabaseConnection> withoutDriver(const ClusterPlan &plan)
 {
     QStringList served;

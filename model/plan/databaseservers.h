@@ -12,6 +12,12 @@ ClusterPlan withServersOfUrls(const ClusterPlan &plan);
 /// this program does not; else empty.
 QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
+/// "PostgreSQL", or "DB2" and "H2" for an unsupportedScheme().
+QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
+
+/// "PostgreSQL JDBC", or "DB2 JDBC" for an unsupportedScheme().
+QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
+
 /// The first connection of each supported kind of server for which the plan has no driver.
 QList<DatabaseConnection> withoutDriver(const ClusterPlan &plan);
 

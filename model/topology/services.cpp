@@ -59,11 +59,9 @@ TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
     service.where = u"connections"_s;
     service.icon = u"database"_s;
     service.state = state.element(service.boxId);
-    service.title = named(service.state.product.isEmpty() ? QString(plan.connection().type->title)
+    service.title = named(service.state.product.isEmpty() ? serverTitle(plan, plan.connection())
                                                           : service.state.product,
                           service.state);
-    if (const QString scheme = unsupportedScheme(plan, plan.connection()); !scheme.isEmpty())
-        service.title = scheme.section(u':', 1).toUpper();
     service.host = plan.connection().host;
     const int databases = databaseCount(plan);
     service.detail = databases == 1 ? Text::tr("1 database")

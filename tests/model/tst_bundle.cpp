@@ -341,12 +341,33 @@ private slots:
         QVERIFY(readme.contains("- Copy Oracle JDBC to `"));
     }
 
+    void a_db2_server_is_not_called_mysql()
+    {
+        ClusterPlan plan = m_plan;
+        plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
+        plan.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
+        const QByteArray texts =
+            runbook(profile(), plan, {}).toUtf8() +
+            fileOf(nodeBundle(profile(), plan, plan.nodes.first(), {}), u"das-setup/README.md"_s) +
+            fileOf(clusterFolder(profile(), plan, {}), u"ports.csv"_s);
+        QVERIFY(texts.contains("- DB2 on "));
+        QVERIFY(texts.contains("- Copy DB2 JDBC to "));
+        for (const QByteArray &line : texts.split('\n'))
+            QVERIFY2(!line.contains("MySQL") || line.contains("REG_CREATED_TIME"),
+                     line.constData());
+    }
+
     void passwords_stand_only_in_the_product_files()
     {
         QList<BundleFile> files = clusterFolder(profile(), m_plan, m_changes);
-        for (const NodeChanges &changes : m_changes)
-            files += nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes)
-                         .last(5); // das-setup/
+        for (const NodeChanges &changes : m_changes) {
+            QList<BundleFile> own =
+                nodeBundle(profile(), m_plan, *m_plan.node(changes.nodeId), changes);
+            own.removeIf(
+                [](const BundleFile &file) { return !file.path.startsWith("das-setup/"_L1); });
+            QVERIFY(!own.isEmpty());
+            files += own;
+        }
         for (const BundleFile &file : files) {
             QVERIFY2(!file.bytes.contains(kMySqlPassword.toUtf8()), qPrintable(file.path));
             QVERIFY2(!file.bytes.contains(kSvnPassword.toUtf8()), qPrintable(file.path));
