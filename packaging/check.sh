@@ -1,6 +1,6 @@
 #!/bin/sh
 # What takes longer than packaging/test.sh, which has run before in this folder. Needs Debian 12.
-# Usage: sh packaging/check.sh [STEP...], by default those at the end of this file. release.sh adds: readme reproducible
+# Usage: sh packaging/check.sh [STEP...], by default those at the end of this file; release.sh runs the others.
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
@@ -52,9 +52,16 @@ build_with() { # PRESET TARGET
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"
 }
 
+# The model, with the address and undefined-behaviour sanitizers.
 sanitizers() {
+    build_with asan das_unit_tests
+    ctest --preset asan -L unit -LE "slow|broad" -j "$(nproc)"
+}
+
+# Window, command line and probes, with the same.
+more_sanitizers() {
     build_with asan all
-    ctest --preset asan -LE "slow|broad" -j "$(nproc)"
+    ctest --preset asan -LE "unit|slow|broad" -j "$(nproc)"
 }
 
 fuzz() { sh packaging/fuzz.sh; }
@@ -80,7 +87,7 @@ if [ $# -gt 0 ]; then
 fi
 run style startup
 # The next steps wait more than they work: the builds of later ones take what they leave.
-{ build_with asan all && build_with tsan das_thread_tests; } >build/ahead.log 2>&1 &
+{ build_with asan das_unit_tests && build_with asan das_fuzz; } >build/ahead.log 2>&1 &
 run pictures packages servers cluster slow
 wait $! || { cat build/ahead.log; exit 1; }
-run sanitizers fuzz threads lint
+run sanitizers fuzz lint

@@ -11,6 +11,10 @@ else
 fi
 [ -n "$files" ] || exit 0
 
+# Sources include what the build generates.
+cmake --preset asan >/dev/null
+cmake --build --preset asan --target das-setup das-setup-wizard
+
 # The build compiles several sources at once; here each has its own command.
 mkdir -p build/tidy
 python3 - <<'END'

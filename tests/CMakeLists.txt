@@ -77,7 +77,8 @@ add_library(das_testservers STATIC
 target_link_libraries(das_testservers PUBLIC das_services das_testcli
                       PRIVATE das_options das_testwire das_wire das_zookeeper Qt6::Network)
 
-# Tests of what threads share, for the thread sanitizer.
+# For the sanitizers: tests of the model, and of what threads share.
+add_custom_target(das_unit_tests)
 add_custom_target(das_thread_tests)
 
 # das_add_test(FOLDER/tst_x [LIBRARY...] [LABELS label...]) builds FOLDER/tst_x.cpp with the library that it tests, or with
@@ -100,6 +101,9 @@ function(das_add_test path)
     if("cli" IN_LIST arg_LABELS)
         target_compile_definitions(${name} PRIVATE DAS_SETUP_PROGRAM="$<TARGET_FILE:das-setup>")
         add_dependencies(${name} das-setup)
+    endif()
+    if("unit" IN_LIST arg_LABELS AND NOT "broad" IN_LIST arg_LABELS AND NOT "slow" IN_LIST arg_LABELS)
+        add_dependencies(das_unit_tests ${name})
     endif()
     if("threads" IN_LIST arg_LABELS)
         add_dependencies(das_thread_tests ${name})
