@@ -146,7 +146,7 @@ private slots:
             run(u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s});
         QVERIFY(refused.exitCode != 0);
         QVERIFY2(refused.output.contains("fatal: [receiver2]: FAILED!") &&
-                     refused.output.contains("carbon.xml is neither the stock file"),
+                     refused.output.contains("carbon.xml is neither the original file"),
                  refused.output.constData());
         QCOMPARE(test::differenceOf(m_cluster.homeOf(m_plan.nodes[0]),
                                     m_cluster.before[m_plan.nodes[0].id]),

@@ -12,6 +12,7 @@
 #include <QDirIterator>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QProcess>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -50,6 +51,7 @@ private slots:
     void shows_and_writes();
     void writes_newer_passwords_and_puts_back();
     void reads_homes();
+    void reads_snapshots();
     void fails_to_write();
     void is_killed_while_it_writes_data();
     void is_killed_while_it_writes();
@@ -222,6 +224,24 @@ void TestPasswordLeaks::reads_homes()
     run(QStringList{u"import"_s, u"--json"_s} + homes);
     run(QStringList{u"import"_s} + homes);
     run({u"check"_s, path(u"found.dasplan"_s)});
+}
+
+void TestPasswordLeaks::reads_snapshots()
+{
+    const QString script = path(u"snapshot.sh"_s);
+    QVERIFY_OK(writeFile(script, run({u"snapshot-script"_s}).out, kPublicFile));
+    QStringList snapshots;
+    for (const NodePlan &node : m_plan.nodes) {
+        snapshots.append(path(node.id + u".snapshot"_s));
+        QProcess shell;
+        shell.setStandardOutputFile(snapshots.last());
+        shell.start(u"sh"_s, {script, node.home});
+        QVERIFY(shell.waitForFinished(120'000));
+        QVERIFY2(shell.exitCode() == 0, shell.readAllStandardError().constData());
+    }
+    const QString found = path(u"afar.dasplan"_s);
+    QCOMPARE(run(QStringList{u"import"_s, u"--out"_s, found} + snapshots).exitCode, 0);
+    run({u"diff"_s, found}, File, LeakScene::kNew);
 }
 
 void TestPasswordLeaks::fails_to_write()
