@@ -13,7 +13,10 @@ fi
 
 # Sources include what the build generates.
 cmake --preset asan >/dev/null
-cmake --build --preset asan --target das-setup das-setup-wizard
+case $files in
+*app/* | *wizard/*) cmake --build --preset asan --target das-setup das-setup-wizard ;;
+*) cmake --build --preset asan --target das-setup ;;
+esac
 
 # The build compiles several sources at once; here each has its own command.
 mkdir -p build/tidy
