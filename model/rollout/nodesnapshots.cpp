@@ -25,6 +25,27 @@ QStringList snapshotsIn(const QString &folder, const ClusterPlan &plan)
     return files;
 }
 
+/// `file`: the node's snapshot; empty where it has no home yet.
+Result<> startFrom(const QString &file, NodePlan &node, const ClusterWork &work)
+{
+    const Result<Snapshot> snapshot = file.isEmpty() ? fail({}) : openSnapshot(file);
+    if (!snapshot && !file.isEmpty())
+        return tl::unexpected(snapshot.error());
+    const bool isNew = !snapshot || editedFiles(*snapshot, *work.profile).isEmpty();
+    if (isNew && !node.snapshot.isEmpty() && node.like.isEmpty()) {
+        if (work.isPreview)
+            return {};
+        return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
+                             "takes (\"like\")")
+                        .arg(node.id));
+    }
+    const bool startsFromPack = !snapshot || (isNew && !node.like.isEmpty());
+    if (startsFromPack && work.source.isEmpty())
+        return fail(Text::tr("%1 is a new node; choose a product pack").arg(node.id));
+    node.snapshot = startsFromPack ? QString() : file;
+    return {};
+}
+
 } // namespace
 
 bool needsSnapshots(const ClusterWork &work)
@@ -41,21 +62,8 @@ Result<> startFromSnapshots(ClusterWork &work, const QStringList &nodes, const Q
         NodePlan &node = work.plan.nodes[i];
         if (!nodes.contains(node.id))
             continue;
-        const Result<Snapshot> snapshot = files[i].isEmpty() ? fail({}) : openSnapshot(files[i]);
-        if (!snapshot && !files[i].isEmpty())
-            return tl::unexpected(snapshot.error());
-        const bool isNew = !snapshot || editedFiles(*snapshot, *work.profile).isEmpty();
-        if (isNew && !node.snapshot.isEmpty() && node.like.isEmpty()) {
-            if (work.isPreview)
-                continue;
-            return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
-                                 "takes (\"like\")")
-                            .arg(node.id));
-        }
-        const bool startsFromPack = !snapshot || (isNew && !node.like.isEmpty());
-        if (startsFromPack && work.source.isEmpty())
-            return fail(Text::tr("%1 is a new node; choose a product pack").arg(node.id));
-        node.snapshot = startsFromPack ? QString() : files[i];
+        if (Result<> started = startFrom(files[i], node, work); !started)
+            return started;
     }
     return {};
 }

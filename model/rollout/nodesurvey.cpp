@@ -21,7 +21,7 @@ QString plainText(const QJsonValue &value)
 QList<KnownNode> knownNodes(const QJsonArray &nodes, const QString &domain)
 {
     QList<KnownNode> known;
-    for (const QJsonValue &value : nodes) {
+    for (const QJsonValue value : nodes) {
         const KnownNode node{plainText(value[u"id"_s]), plainText(value[u"address"_s]),
                              plainText(value[u"home"_s]), domain};
         if (!node.id.isEmpty() && !node.address.isEmpty() && !node.home.isEmpty())
@@ -51,8 +51,8 @@ NodeSurvey nodeSurvey(const QString &id, const QJsonObject &found)
     NodeSurvey node{.id = id,
                     .isRunning = found[u"runs"_s].toBool(),
                     .isReady = found[u"ready"_s].toBool(),
-                    .objection = found[u"objection"_s].toString(),
                     .isEdited = found[u"edited"_s].toBool(),
+                    .objection = found[u"objection"_s].toString(),
                     .isPrepared = found[u"prepared"_s].toBool(true),
                     .known = knownNodes(memory[u"nodes"_s].toArray(), domain),
                     .left = knownNodes(memory[u"left"_s].toArray(), domain),
@@ -68,7 +68,7 @@ NodeSurvey nodeSurvey(const QString &id, const QJsonObject &found)
                            plainText(memory[u"by"_s][u"folder"_s]),
                            plainText(memory[u"by"_s][u"since"_s])}};
     const QJsonArray files = found[u"files"_s].toArray();
-    for (const QJsonValue &file : files)
+    for (const QJsonValue file : files)
         node.files.append({file[u"path"_s].toString(), file[u"names"_s].toVariant().toStringList(),
                            file[u"restarts"_s].toBool(), file[u"parts"_s].toBool()});
     const QJsonObject ids = memory[u"ids"_s].toObject();

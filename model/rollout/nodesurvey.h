@@ -42,8 +42,8 @@ struct NodeSurvey {
     QString id;
     bool isRunning = false;
     bool isReady = false;   ///< the host is new, and has passed its checks
-    QString objection = {}; ///< why its files cannot be changed; empty: nothing
-    bool isEdited = false;  ///< that is: they are not what its bundle was made from
+    bool isEdited = false;  ///< its files are not what its bundle was made from
+    QString objection = {}; ///< why they cannot be changed; empty: nothing
     QList<FoundFile> files = {};
     bool isPrepared = true; ///< its hosts file and its service are as planned
     QList<KnownNode> known = {};

@@ -411,6 +411,16 @@ Result<RolloutEnd> survey(Playbooks &playbooks, const ClusterWork &work, bool is
     });
 }
 
+/// A failure is none of the deployment: the plan then keeps its older snapshots.
+void keepSnapshotsCurrent(Playbooks &playbooks, const ClusterPlan &plan)
+{
+    if (std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
+        return;
+    playbooks.takeSnapshots(playbooks.reachedNodes()).and_then([&plan](const QString &folder) {
+        return folder.isEmpty() ? Result<>() : renewSnapshots(plan, folder);
+    });
+}
+
 /// Looks what there is, then does what is left to do.
 Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, RolloutKind kind,
                           const RolloutAccess &access, const RolloutPreparation &prepare)
@@ -446,12 +456,8 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
             return end;
     }
     const RolloutEnd done = playbooks.end(true);
-    // What is deployed is deployed, also where the plan keeps its older snapshots.
-    if (!schedule->stages.isEmpty() &&
-        !std::ranges::all_of(work.plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
-        playbooks.takeSnapshots(playbooks.reachedNodes()).and_then([&work](const QString &folder) {
-            return folder.isEmpty() ? Result<>() : renewSnapshots(work.plan, folder);
-        });
+    if (!schedule->stages.isEmpty())
+        keepSnapshotsCurrent(playbooks, work.plan);
     return done;
 }
 
