@@ -1,9 +1,10 @@
 """What das-setup costs, in CPU seconds and memory, beside cp and another build of it.
 
-bench.py DAS_SETUP [--typing DAS_TYPING] [--baseline DAS_SETUP] [--runs N] [--folder DIR]
+bench.py DAS_SETUP [--typing DAS_TYPING] [--baseline DAS_SETUP] [--runs N] [--folder DIR] [--only PART...]
     Each figure is the median of N runs (5), taken in turn with what it is compared with. The wizard is looked for beside
     each das-setup. Plans have the form that the baseline writes.
     All data is generated, in a folder below DIR (the system's for temporary files), and removed.
+    The part "compilers" builds HEAD and the commit of --reference from nothing, N times. It runs only if --only names it.
 """
 
 import argparse
@@ -21,7 +22,8 @@ PACK_MEGABYTES = 540
 PACK_FILES = 970
 LOG_MEGABYTES = 100
 KEY_LIMIT = 16  # ms: a picture of the screen
-PACKZIP = os.path.join(os.path.dirname(__file__), "..", "support", "packzip.py")
+PROJECT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
+PACKZIP = os.path.join(PROJECT, "tests", "support", "packzip.py")
 
 
 def describe_machine(folder):
@@ -50,15 +52,15 @@ class Bench:
             json.dump(dict(self.sample, nodes=nodes, **values), file)
         return self.path(name)
 
-    def cost(self, *call):
-        """CPU seconds, and the peak memory in MiB."""
+    def cost(self, *call, passes=(0, 1)):
+        """CPU seconds, and the peak memory in MiB. Exit code 1 means that there is a difference."""
         shutil.rmtree(self.path("out"), ignore_errors=True)
         os.sync()  # what was written before is not paid for here
         with open(self.path("errors"), "w+") as errors:
             process = subprocess.Popen(call, env=self.environment, stdout=subprocess.DEVNULL, stderr=errors)
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
-            if process.returncode not in (0, 1):  # 1: there is a difference
+            if process.returncode not in passes:
                 errors.seek(0)
                 sys.exit(f"{' '.join(call)}: exit {process.returncode}\n{errors.read()}")
         return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
@@ -110,7 +112,7 @@ class Bench:
         name = f"n{number}"
         return dict(kinds[number % len(kinds)], id=name, ip=f"10.{number // 200}.1.{number % 200 + 1}",
                     hostName=f"{name}.example.com", managementHostName=f"mgt.{name}.example.com", database=f"das{name}",
-                    home=f"/home/{name}/wso2das-3.0.0")
+                    home=self.path(f"homes/{name}"))
 
     def cluster(self, count, **values):
         """With two receivers."""
@@ -125,6 +127,39 @@ class Bench:
         self.row("bundle, 700 nodes", **self.verb("bundle", plan, "--out", self.path("out")))
         plan = self.cluster(5000, cluster=dict(self.sample["cluster"], wellKnownMembers="receiver"))
         self.row("bundle, 5000 nodes, 2 well-known", self.verb("bundle", plan, "--out", self.path("out"))["ours"], runs=1)
+
+    def many_homes(self):
+        """Each run of `apply` gets new copies of the sample pack."""
+        def homes(count):
+            shutil.rmtree(self.path("homes"), ignore_errors=True)
+            plan = self.cluster(count, spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
+            for number in range(count):
+                shutil.copytree(self.path(self.sample["source"]), self.path(f"homes/n{number}"))
+            return plan
+
+        self.row("apply, 70 homes", **self.each(lambda program: self.cost(program, "apply", homes(70), "--yes")),
+                 bundle=lambda: self.cost(self.programs[0], "bundle", self.cluster(70), "--out", self.path("out")))
+        homes = [self.path(f"homes/n{number}") for number in range(70)]
+        self.row("import, 70 homes", **self.verb("import", *homes, "--out", self.path("found.dasplan")))
+
+    def compilers(self, reference):
+        """What the two commands of the README build. The second goes on where the first has ended."""
+        self.environment["CCACHE_DISABLE"] = "1"
+        second = {}
+
+        def first(commit):
+            tree = self.path(f"tree-{commit}")
+            shutil.rmtree(tree, ignore_errors=True)
+            subprocess.run(["git", "clone", "-q", "--no-checkout", PROJECT, tree], check=True)
+            subprocess.run(["git", "-C", tree, "checkout", "-q", commit], check=True)
+            subprocess.run(["cmake", "--preset", "release"], cwd=tree, check=True, stdout=subprocess.DEVNULL)
+            build = ["cmake", "--build", os.path.join(tree, "build", "release"), "-j", str(os.cpu_count()), "--target"]
+            cost = self.cost(*build, "das-setup", "das-setup-wizard", passes=(0,))
+            second.setdefault(commit, []).append(self.cost(*build, "all", passes=(0,)))
+            return cost
+
+        for title, work in ("compiling the programs", first), ("compiling the tests", lambda commit: second[commit].pop(0)):
+            self.row(title, lambda: work("HEAD"), **{reference: lambda: work(reference)})
 
     def changes_page(self):
         """What the pictures of all pages cost more where there is a pack to compare with.
@@ -189,17 +224,18 @@ def main():
     parser.add_argument("--folder")
     parser.add_argument("--baseline")
     parser.add_argument("--typing")
+    parser.add_argument("--reference", default="9feb8f2")
+    parser.add_argument("--only", nargs="+", default=["pack", "nodes", "homes", "changes", "logs", "window"])
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="das-bench-", dir=arguments.folder) as folder:
         describe_machine(folder)
         programs = [os.path.abspath(program) for program in (arguments.program, arguments.baseline) if program]
         bench = Bench(programs, arguments.runs, folder)
-        bench.whole_pack()
-        bench.many_nodes()
-        bench.changes_page()
-        bench.logs()
-        if arguments.typing:
-            bench.window(os.path.abspath(arguments.typing))
+        parts = {"pack": bench.whole_pack, "nodes": bench.many_nodes, "homes": bench.many_homes, "changes": bench.changes_page,
+                 "logs": bench.logs, "window": lambda: arguments.typing and bench.window(os.path.abspath(arguments.typing)),
+                 "compilers": lambda: bench.compilers(arguments.reference)}
+        for name in arguments.only:
+            parts[name]()
 
 
 main()
