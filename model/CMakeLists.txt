@@ -20,7 +20,9 @@ set(sources
     plan/jsontree.cpp
     plan/planjson.cpp
     plan/planjsonwriter.cpp
+    plan/planvalues.cpp
     plan/sampleplan.cpp
+    plan/settings.cpp
     plan/secrets.cpp
     document/ciphertext.cpp
     document/planedit.cpp
@@ -154,9 +156,8 @@ set(sources
     import/homesettings.cpp
     import/importhomes.cpp
     import/keptsnapshots.cpp
+    import/nodevalues.cpp
     import/planneddatabases.cpp
-    import/planslot.cpp
-    import/planvalues.cpp
     import/registrychecks.cpp
     rollout/nodesnapshots.cpp
     rollout/nodesurvey.cpp

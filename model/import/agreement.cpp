@@ -1,7 +1,7 @@
 #include "import/homereading.h"
 
 #include "import/planneddatabases.h"
-#include "import/planslot.h"
+#include "plan/planvalues.h"
 #include "support/text.h"
 
 #include <QHash>
@@ -127,6 +127,12 @@ void seeSharedValues(ImportNotes &notes)
     }
 }
 
+/// The plan's word for what Enabled of the deployment synchronizer says.
+QString syncKindOf(const QString &enabled)
+{
+    return kSyncWords[enabled == "true"_L1 ? 0 : 1].word;
+}
+
 /// "the driver class of WSO2_DAS_REG"
 QString nameOf(const SharedValue &value, const Observation &observation)
 {
@@ -172,15 +178,18 @@ Issue disagreement(const SharedValue &row, const Observation &observation, const
 
 } // namespace
 
-Issue noValue(const QString &where, const QString &value, const Place &place)
+void takeValue(ClusterPlan &plan, const QString &where, const HomeValue &found, ImportNotes &notes)
 {
-    return {u"import.value"_s,
-            Severity::Error,
-            where,
-            Text::tr("A plan cannot contain the value \"%1\"").arg(value),
-            Text::tr("The product does not accept it either, or replaces it at the start."),
-            {Text::tr("Correct it there, or enter it in the plan")},
-            place};
+    notes.places.insert(where, found.place);
+    if (const QVariant value = valueOfText(found.text, *valueAt(plan, where)); value.isValid())
+        return setValueAt(plan, where, value);
+    notes.find({u"import.value"_s,
+                Severity::Error,
+                where,
+                Text::tr("A plan cannot contain the value \"%1\"").arg(found.text),
+                Text::tr("The product does not accept it either, or replaces it at the start."),
+                {Text::tr("Correct it there, or enter it in the plan")},
+                found.place});
 }
 
 QString majorityOf(const QList<Observation> &observations)
@@ -228,8 +237,11 @@ void agreeOnPlan(ClusterPlan &plan, ImportNotes &notes)
     seeSharedValues(notes);
     for (const SharedRow &row : kSharedRows) {
         const auto agreed = agreeOn({row.key, row.id, Text::tr(row.what), row.key}, notes);
-        if (agreed && !put(plan, row.key, *agreed))
-            notes.find(noValue(row.key, *agreed, notes.places.value(row.key)));
+        if (agreed)
+            takeValue(plan, row.key,
+                      {row.key == "deploymentSync/kind"_L1 ? syncKindOf(*agreed) : *agreed,
+                       notes.places.value(row.key)},
+                      notes);
     }
     // What plans do not speak of must be the same on all nodes too.
     for (const QString &key : notes.observations.keys()) {

@@ -3,14 +3,13 @@
 #include "home/datasources.h"
 #include "home/homevalues.h"
 #include "pack/packsurvey.h"
-#include "plan/clusterplan.h"
 #include "plan/issue.h"
+#include "plan/settings.h"
 
 #include <QMap>
 #include <QSet>
 
 #include <optional>
-#include <span>
 
 namespace das {
 
@@ -34,7 +33,7 @@ struct HomeReading {
     PackSurvey survey;
 
     /// What stands where the edit of that id writes.
-    HomeValue at(QLatin1StringView edit) const { return values.value(edit); }
+    HomeValue at(const QString &edit) const { return values.value(edit); }
     bool isSynchronized() const { return at("sync.enabled"_L1).text == "true"_L1; }
 };
 
@@ -91,13 +90,9 @@ struct ImportNotes {
 /// "nodes/2"
 QString nodeWhere(qsizetype node);
 
-/// A value that each node has for itself.
-struct NodeRow {
-    QLatin1StringView key;  ///< of the plan, behind "nodes/N/"
-    QLatin1StringView edit; ///< that writes it
-    const char *name;       ///< to be translated
-};
-std::span<const NodeRow> nodeRows();
+/// The settings of a node that an edit of the profile writes as they are, each with the id of the
+/// first such edit.
+QList<std::pair<const Setting *, QString>> writtenSettings(const ProductProfile &profile);
 
 // The steps of the import, in their order. The first ones read one home after the other, while its
 // files are open.
@@ -161,7 +156,8 @@ struct SharedValue {
 std::optional<QString> agreeOn(const SharedValue &value, ImportNotes &notes);
 /// The value that most sightings have; of equally many the first.
 QString majorityOf(const QList<Observation> &observations);
-/// A value that the plan cannot hold, such as a port that is no number.
-Issue noValue(const QString &where, const QString &value, const Place &place);
+/// Makes it the value of that key; one that the plan cannot hold, such as a port that is not a
+/// number, is an issue.
+void takeValue(ClusterPlan &plan, const QString &where, const HomeValue &found, ImportNotes &notes);
 
 } // namespace das

@@ -92,10 +92,11 @@ void findSettings(ImportNotes &notes)
     notes.settings.removeIf([&storeKind](const HomeSetting &setting) {
         return !setting.isPlanned && setting.value == storeKind;
     });
+    const auto written = writtenSettings(notes.profile);
     for (const qsizetype node : notes.configured()) {
-        for (const NodeRow &row : nodeRows())
-            notes.settings.append(settingOf(
-                Text::tr(row.name), {{node, notes.homes[node].at(row.edit), {}}}, notes, true));
+        for (const auto &[setting, edit] : written)
+            notes.settings.append(settingOf(Text::tr(setting->label),
+                                            {{node, notes.homes[node].at(edit), {}}}, notes, true));
     }
     for (const UnmanagedSetting &row : kLeft)
         addLeft(Text::tr(row.name), notes.observations.value(leftKey(row)), notes);

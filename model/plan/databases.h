@@ -16,9 +16,13 @@ enum class TableSource : quint8 {
     Manual,        ///< they are loaded by hand, with their rows
 };
 
-/// Whether a key has to stand in the plan file; one that is only there if set is not written with
-/// its default value either.
-enum class Presence : quint8 { Required, Optional, IfSet };
+/// Whether a key has to stand in the plan file.
+enum class Presence : quint8 {
+    Required,
+    Optional,
+    IfSet,       ///< optional, and not written with its default value
+    OfFirstKind, ///< required where the `kind` of its part has the first word: HBase, Subversion
+};
 
 /// A database that all nodes share. A new one is a member of Databases and a row of
 /// sharedDatabases(); home/homevalues.cpp tells where a home names it.

@@ -1,7 +1,7 @@
 #include "plan/planjson.h"
 
 #include "plan/jsontree.h"
-#include "plan/planfields.h"
+#include "plan/settings.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -9,8 +9,8 @@
 
 #include <algorithm>
 #include <array>
-#include <limits>
 #include <optional>
+#include <utility>
 
 namespace das {
 
@@ -54,82 +54,48 @@ public:
             m_reader.refuse(m_path, m_line, Text::tr("must be a JSON object: {...}"));
     }
 
-    void value(QLatin1StringView key, QString &text, Presence presence = Presence::Required)
-    {
-        if (const JsonNode *node = find(key, presence))
-            text = textOf(key, *node);
-    }
-    void value(QLatin1StringView key, int &number, Presence presence = Presence::Required)
+    /// The value of a key, of the type of `like`, and one of `words` if there are any. Invalid if
+    /// it is not there.
+    QVariant value(QLatin1StringView key, const QVariant &like, const QStringList &words = {},
+                   Presence presence = Presence::Required)
     {
         const JsonNode *node = find(key, presence);
         if (node == nullptr)
-            return;
-        using Limits = std::numeric_limits<int>;
-        if (node->kind != JsonNode::Kind::Integer)
-            refuse(key, *node, Text::tr("must be a whole number"));
-        else if (node->integer < Limits::min() || node->integer > Limits::max())
-            refuse(key, *node, Text::tr("is out of range"));
-        else
-            number = int(node->integer);
+            return {};
+        switch (like.typeId()) {
+        case QMetaType::Int:
+            return numberOf(key, *node);
+        case QMetaType::Bool:
+            if (node->kind != JsonNode::Kind::Bool)
+                refuse(key, *node, Text::tr("must be true or false"));
+            return node->flag;
+        case QMetaType::QStringList:
+            return textsOf(key, words);
+        default:
+            if (!words.isEmpty() && !words.contains(textOf(key, *node)))
+                refuse(key, *node,
+                       Text::tr("\"%1\" is not valid; use %2").arg(node->text, listOf(words)));
+            return textOf(key, *node);
+        }
     }
-    void value(QLatin1StringView key, bool &flag, Presence presence = Presence::Required)
+    void setting(const Setting &setting, void *part, Presence presence)
     {
-        const JsonNode *node = find(key, presence);
-        if (node == nullptr)
-            return;
-        if (node->kind != JsonNode::Kind::Bool)
-            refuse(key, *node, Text::tr("must be true or false"));
-        flag = node->flag;
+        const SettingMember &member = setting.of;
+        const QVariant found = value(setting.key, member.read(part),
+                                     member.words ? member.words() : QStringList(), presence);
+        if (found.isValid())
+            member.write(part, found);
     }
-    void value(QLatin1StringView key, QStringList &list, Presence presence = Presence::Required)
+    void settings(auto &part)
     {
-        list.clear();
-        for (const JsonNode &item : items(key, presence))
-            list.append(textOf(below(key, QString::number(list.size())), item));
-    }
-
-    template <typename Value, typename Words>
-    void choice(QLatin1StringView key, Value &value, const Words &words,
-                Presence presence = Presence::Required)
-    {
-        const JsonNode *node = find(key, presence);
-        if (node == nullptr)
-            return;
-        const QString text = textOf(key, *node);
-        if (const auto known = std::ranges::find(words, text, &Words::value_type::word);
-            known != words.end())
-            value = known->value;
-        else
-            refuse(key, *node, Text::tr("\"%1\" is not valid; use %2").arg(text, listOf(words)));
-    }
-    template <typename Flags, typename Words>
-    void choices(QLatin1StringView key, Flags &flags, const Words &words)
-    {
-        int index = 0;
-        for (const JsonNode &item : items(key, Presence::Required)) {
-            const auto known = std::ranges::find(words, item.text, &Words::value_type::word);
-            if (known != words.end())
-                flags.setFlag(known->value);
-            else
-                refuse(below(key, QString::number(index)), item,
-                       Text::tr("must be %1").arg(listOf(words)));
-            ++index;
+        const SettingMember &kind = settingsOf(part).front().of;
+        for (const Setting &each : settingsOf(part)) {
+            const bool isNeeded =
+                each.presence == Presence::OfFirstKind && kind.read(&part) == kind.words().first();
+            setting(each, &part, isNeeded ? Presence::Required : each.presence);
         }
     }
 
-    void type(QLatin1StringView key, const DatabaseType *&type)
-    {
-        const JsonNode *node = find(key, Presence::Required);
-        if (node == nullptr)
-            return;
-        const QString text = textOf(key, *node);
-        const auto known = std::ranges::find(databaseTypes(), text, &DatabaseType::name);
-        if (known != databaseTypes().end())
-            type = &*known;
-        else
-            refuse(key, *node,
-                   Text::tr("\"%1\" is not supported yet; use \"%2\"").arg(text, type->name));
-    }
     void table(QLatin1StringView key, QList<HostEntry> &entries)
     {
         const JsonNode *node = find(key, Presence::Optional);
@@ -141,7 +107,7 @@ public:
     }
     void object(QLatin1StringView key, auto &part, Presence presence = Presence::Required)
     {
-        read(key, part, presence, [](auto &at, auto &of) { visitFields(at, of); });
+        read(key, part, presence, [](auto &at, auto &of) { visitPart(at, of); });
     }
     void object(QLatin1StringView key, auto &part, auto fields)
     {
@@ -167,7 +133,7 @@ public:
             ObjectReader of(m_reader, entry.value, below(path(key), entry.key));
             Part &part = parts.emplaceBack();
             part.name = entry.key;
-            visitFields(of, part);
+            visitPart(of, part);
             part.unknown = of.unknown();
         }
     }
@@ -180,7 +146,7 @@ public:
                    Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
         for (const JsonNode &node : nodes) {
             ObjectReader in(m_reader, node, below(path(key), QString::number(parts.size())));
-            visitFields(in, parts.emplaceBack());
+            visitPart(in, parts.emplaceBack());
             parts.last().unknown = in.unknown();
         }
     }
@@ -203,14 +169,10 @@ public:
 private:
     QString path(const QString &key) const { return below(m_path, key); }
 
-    template <typename Words>
-    static QString listOf(const Words &words)
+    static QString listOf(QStringList words)
     {
-        QStringList list;
-        for (const auto &known : words)
-            list.append(u'"' + known.word + u'"');
-        const QString last = list.takeLast();
-        return list.isEmpty() ? last : list.join(u", "_s) + u" or "_s + last;
+        const QString last = u'"' + words.takeLast() + u'"';
+        return words.isEmpty() ? last : u'"' + words.join(u"\", \""_s) + u"\" or "_s + last;
     }
 
     const JsonNode *find(const QString &key, Presence presence)
@@ -228,6 +190,25 @@ private:
         if (node.kind != JsonNode::Kind::Text)
             refuse(key, node, Text::tr("must be text in quotes"));
         return node.text;
+    }
+    int numberOf(const QString &key, const JsonNode &node)
+    {
+        if (node.kind != JsonNode::Kind::Integer)
+            refuse(key, node, Text::tr("must be a whole number"));
+        else if (!std::in_range<int>(node.integer))
+            refuse(key, node, Text::tr("is out of range"));
+        return int(node.integer);
+    }
+    QStringList textsOf(const QString &key, const QStringList &words)
+    {
+        QStringList texts;
+        for (const JsonNode &item : items(key, Presence::Optional)) {
+            const QString at = below(key, QString::number(texts.size()));
+            if (!words.isEmpty() && !words.contains(item.text))
+                refuse(at, item, Text::tr("must be %1").arg(listOf(words)));
+            texts.append(textOf(at, item));
+        }
+        return texts;
     }
     const std::vector<JsonNode> &items(const QString &key, Presence presence)
     {
@@ -280,12 +261,10 @@ void checkKeys(PlanReader &reader, const JsonNode &node, const QString &path)
 /// The version of the file.
 int readFormat(ObjectReader &root, const JsonNode &tree)
 {
-    constexpr std::array kFormats{Word{true, "das-setup-plan"_L1}};
-    bool isPlan = false;
-    root.choice("format"_L1, isPlan, kFormats);
+    root.value("format"_L1, QString(), {u"das-setup-plan"_s});
     constexpr int kVersion = 2;
-    int version = kVersion;
-    root.value("version"_L1, version);
+    const QVariant found = root.value("version"_L1, kVersion);
+    const int version = found.isValid() ? found.toInt() : kVersion;
     if (version < 1 || version > kVersion)
         root.refuse(u"version"_s, tree.member(u"version")->value,
                     Text::tr("%1 is not supported; this program supports versions up to %2")
@@ -298,24 +277,30 @@ int readFormat(ObjectReader &root, const JsonNode &tree)
 void readVersion1(ObjectReader &root, ClusterPlan &plan)
 {
     const QLatin1StringView server = defaultDatabaseType().name;
-    visitHead(root, plan);
+    root.settings(plan);
     root.object(server, plan.connection(), [&plan, server](ObjectReader &in, auto &connection) {
         connection.name = server;
-        visitServer(in, connection);
-        in.object(
-            "databases"_L1, plan.databases, [&plan, server](ObjectReader &names, auto &databases) {
-                for (const SharedDatabase &shared : sharedDatabases()) {
-                    Database &database = databases.*shared.member;
-                    if (shared.presence == Presence::Required || shared.holdsEvents)
-                        names.value(shared.key, database.name,
-                                    shared.counts(plan) ? Presence::Required : Presence::Optional);
-                    if (!database.name.isEmpty())
-                        database.connection = server;
-                }
-                databases.local.connection = server;
-            });
+        for (const Setting &setting : settingsOf(connection).subspan(1)) { // behind the type
+            if (setting.presence != Presence::IfSet)
+                in.setting(setting, &connection, setting.presence);
+        }
+        in.object("databases"_L1, plan.databases,
+                  [&plan, server](ObjectReader &names, auto &databases) {
+                      for (const SharedDatabase &shared : sharedDatabases()) {
+                          Database &database = databases.*shared.member;
+                          if (shared.presence == Presence::Required || shared.holdsEvents)
+                              database.name = names
+                                                  .value(shared.key, QString(), {},
+                                                         shared.counts(plan) ? Presence::Required
+                                                                             : Presence::Optional)
+                                                  .toString();
+                          if (!database.name.isEmpty())
+                              database.connection = server;
+                      }
+                      databases.local.connection = server;
+                  });
     });
-    visitRest(root, plan);
+    visitLaterParts(root, plan);
 }
 
 /// A database on a connection that is not there would lie on another server without a word.
@@ -374,7 +359,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     if (version == 1)
         readVersion1(root, plan);
     else
-        visitFields(root, plan);
+        visitPart(root, plan);
     if (version > 1) {
         checkConnections(reader, *tree, plan);
         checkForms(reader, *tree);

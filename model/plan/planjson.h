@@ -11,7 +11,7 @@ namespace das {
 /// ("nodes/0/port") and its line: broken JSON, a missing or mistyped key, an unknown version.
 Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file);
 
-/// The plan file, keys in the order of planfields.h, unknown keys after the known ones.
+/// The plan file, keys in the order of settings.cpp, unknown keys after the known ones.
 QByteArray planToJson(const ClusterPlan &plan);
 
 } // namespace das

@@ -1,6 +1,6 @@
 #include "plan/planjson.h"
 
-#include "plan/planfields.h"
+#include "plan/settings.h"
 
 #include <QJsonArray>
 #include <QVariant>
@@ -29,8 +29,6 @@ public:
         const QByteArray utf8 = text.toUtf8();
         m_writer.String(utf8.constData(), rapidjson::SizeType(utf8.size()));
     }
-    void write(int number) { m_writer.Int(number); }
-    void write(bool flag) { m_writer.Bool(flag); }
     void write(const QStringList &list)
     {
         m_writer.SetFormatOptions(rapidjson::kFormatSingleLineArray);
@@ -42,34 +40,24 @@ public:
     }
     void write(const QJsonValue &json);
 
-    template <typename Value>
-    void value(const QString &name, const Value &value, Presence presence = Presence::Required)
+    void value(const QString &name, const auto &value)
     {
-        if (presence == Presence::IfSet && value == Value())
-            return;
         key(name);
         write(value);
     }
-    template <typename Value, typename Words>
-    void choice(QLatin1StringView name, const Value &value, const Words &words,
-                Presence presence = Presence::Required)
+    template <typename Part>
+    void settings(const Part &part)
     {
-        if (presence == Presence::IfSet && value == Value())
-            return;
-        // An optional value that is not there equals none.
-        const auto chosen = std::ranges::find_if(
-            words, [&value](const auto &known) { return value == known.value; });
-        if (chosen != words.end())
-            this->value(name, QString(chosen->word));
-    }
-    template <typename Flags, typename Words>
-    void choices(QLatin1StringView name, const Flags &flags, const Words &words)
-    {
-        QStringList list;
-        for (const auto &known : words)
-            if (flags.testFlag(known.value))
-                list.append(known.word);
-        value(name, list);
+        static const Part usual;
+        for (const Setting &setting : settingsOf(part)) {
+            const QVariant found = setting.of.read(&part);
+            if (setting.presence == Presence::IfSet && found == setting.of.read(&usual))
+                continue;
+            if (found.typeId() == QMetaType::QStringList)
+                value(setting.key, found.toStringList());
+            else
+                value(setting.key, QJsonValue::fromVariant(found));
+        }
     }
     void table(QLatin1StringView name, const QList<HostEntry> &entries)
     {
@@ -79,28 +67,20 @@ public:
             value(entry.name, entry.address);
         m_writer.EndObject();
     }
-    void type(QLatin1StringView name, const DatabaseType *type)
-    {
-        value(name, QString(type->name));
-    }
     template <typename Part>
-    void object(QLatin1StringView name, const Part &part, Presence presence = Presence::Required)
+    void object(const QString &name, const Part &part, Presence presence = Presence::Required)
     {
         if (presence == Presence::IfSet && part == Part())
             return;
-        object(name, part, [](auto &at, const auto &of) { visitFields(at, of); });
-    }
-    void object(const QString &name, const auto &part, auto fields)
-    {
         key(name);
-        writeObject(part, fields);
+        writeObject(part);
     }
     void named(QLatin1StringView name, const auto &parts)
     {
         key(name);
         m_writer.StartObject();
         for (const auto &part : parts)
-            object(part.name, part, [](auto &at, const auto &of) { visitFields(at, of); });
+            object(part.name, part);
         m_writer.EndObject();
     }
     void list(QLatin1StringView name, const auto &parts)
@@ -108,15 +88,16 @@ public:
         key(name);
         m_writer.StartArray();
         for (const auto &part : parts)
-            writeObject(part, [](auto &at, const auto &of) { visitFields(at, of); });
+            writeObject(part);
         m_writer.EndArray();
     }
 
-    /// The keys that this version does not know come last.
-    void writeObject(const auto &part, auto fields)
+    /// `head` comes first, and the keys that this version does not know last.
+    void writeObject(const auto &part, const QJsonObject &head = {})
     {
         m_writer.StartObject();
-        fields(*this, part);
+        writeMembers(head);
+        visitPart(*this, part);
         writeMembers(part.unknown);
         m_writer.EndObject();
     }
@@ -141,7 +122,7 @@ void PlanWriter::write(const QJsonValue &json)
 {
     switch (json.type()) {
     case QJsonValue::Bool:
-        write(json.toBool());
+        m_writer.Bool(json.toBool());
         return;
     case QJsonValue::Double:
         if (json.toVariant().typeId() == QMetaType::LongLong)
@@ -175,11 +156,7 @@ void PlanWriter::write(const QJsonValue &json)
 QByteArray planToJson(const ClusterPlan &plan)
 {
     PlanWriter out;
-    out.writeObject(plan, [](auto &at, const ClusterPlan &of) {
-        at.value(u"format"_s, u"das-setup-plan"_s);
-        at.value(u"version"_s, 2);
-        visitFields(at, of);
-    });
+    out.writeObject(plan, {{u"format"_s, u"das-setup-plan"_s}, {u"version"_s, 2}});
     return out.bytes();
 }
 

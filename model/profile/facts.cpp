@@ -1,5 +1,6 @@
 #include "profile/facts.h"
 
+#include "plan/planvalues.h"
 #include "profile/databasefacts.h"
 #include "profile/startline.h"
 
@@ -82,37 +83,18 @@ struct TextFact {
     QString (*value)(const Source &from);
 };
 
-// One row for each value that a profile may use.
+// What a profile may use beside the settings of the plan: what is computed.
 const TextFact kTexts[] = {
     {"product.singleMode"_L1, [](const Source &from) { return from.profile.traits.singleMode; }},
-    {"node.ip"_L1, [](const Source &from) { return from.node.ip; }},
-    {"node.port"_L1, [](const Source &from) { return QString::number(from.node.port); }},
-    {"node.portOffset"_L1,
-     [](const Source &from) { return QString::number(from.node.portOffset); }},
-    {"node.hostName"_L1, [](const Source &from) { return from.node.hostName; }},
-    {"node.managementHostName"_L1, [](const Source &from) { return from.node.managementHostName; }},
     {"node.httpsPort"_L1,
      [](const Source &from) { return QString::number(9443 + from.node.portOffset); }},
-    {"cluster.domain"_L1, [](const Source &from) { return from.plan.cluster.domain; }},
     {"hbase.source"_L1, [](const Source &from) { return from.names.hbaseSource; }},
-    {"hbase.master"_L1, [](const Source &from) { return from.plan.eventStore.hbaseMaster; }},
-    {"hbase.quorum"_L1,
-     [](const Source &from) { return from.plan.eventStore.zookeeperQuorum.join(u','); }},
-    {"hbase.clientPort"_L1,
-     [](const Source &from) { return QString::number(from.plan.eventStore.zookeeperPort); }},
-    {"hbase.znodeParent"_L1, [](const Source &from) { return from.plan.eventStore.znodeParent; }},
-    {"hdfs.url"_L1, [](const Source &from) { return from.plan.eventStore.hdfs; }},
-    {"hdfs.dataDir"_L1, [](const Source &from) { return from.plan.eventStore.dfsDataDir; }},
-    {"svn.url"_L1, [](const Source &from) { return from.plan.deploymentSync.url; }},
-    {"svn.user"_L1, [](const Source &from) { return from.plan.deploymentSync.user; }},
     {"svn.password"_L1,
      [](const Source &from) {
          return from.plan.cluster.secureVault ? kInVault : svnPassword(from);
      }},
     {"vault.svnPassword"_L1, svnPassword},
     {"vault.configuration"_L1, vaultConfiguration},
-    {"svn.appendTenantId"_L1,
-     [](const Source &from) { return trueOrFalse(from.plan.deploymentSync.appendTenantId); }},
     {"sync.enabled"_L1,
      [](const Source &from) {
          return trueOrFalse(from.plan.deploymentSync.kind == SyncKind::Svn);
@@ -122,17 +104,12 @@ const TextFact kTexts[] = {
          return trueOrFalse(from.plan.deploymentSync.kind == SyncKind::Svn &&
                             from.plan.deploymentSync.autoCommitNode == from.node.id);
      }},
-    {"spark.master"_L1,
+    {"spark.effectiveMaster"_L1,
      [](const Source &from) {
          if (!from.plan.spark.master.isEmpty())
              return from.plan.spark.master;
          return from.names.hasLocalSpark ? u"local"_s : from.profile.traits.sparkMaster;
      }},
-    {"spark.masterCount"_L1,
-     [](const Source &from) { return QString::number(from.plan.spark.masterCount); }},
-    {"spark.symbolicLink"_L1, [](const Source &from) { return from.plan.spark.symbolicLink; }},
-    {"eventProcessor.persistence"_L1,
-     [](const Source &from) { return trueOrFalse(from.plan.eventProcessor.persistence); }},
     {"tasks.serverCount"_L1,
      [](const Source &from) { return QString::number(taskServerCount(from.plan)); }},
 };
@@ -204,21 +181,12 @@ const FlagFact kFlags[] = {
     {"vault.isOn"_L1, [](const Source &from) { return from.plan.cluster.secureVault; }},
     {"vault.coversStores"_L1, vaultCoversStores},
     {"vault.coversStatistics"_L1, vaultCoversStatistics},
-    {"spark.hasSymbolicLink"_L1,
-     [](const Source &from) { return !from.plan.spark.symbolicLink.isEmpty(); }},
     // What the plan does not say, or what the home has already, stays as it is.
-    {"node.hasHostName"_L1, [](const Source &from) { return !from.node.hostName.isEmpty(); }},
-    {"node.hasManagementHostName"_L1,
-     [](const Source &from) { return !from.node.managementHostName.isEmpty(); }},
     {"cluster.isWka"_L1,
      [](const Source &from) { return from.plan.cluster.membership == Membership::Wka; }},
     {"cluster.listsMembers"_L1, listsMembers},
     {"node.hasAddressOfStart"_L1, [](const Source &from) { return from.names.hasAddressOfStart; }},
     {"node.isInHa"_L1, [](const Source &from) { return from.names.isInHa; }},
-    {"hbase.hasMaster"_L1,
-     [](const Source &from) { return !from.plan.eventStore.hbaseMaster.isEmpty(); }},
-    {"hdfs.hasDataDir"_L1,
-     [](const Source &from) { return !from.plan.eventStore.dfsDataDir.isEmpty(); }},
     {"eventsWo.isOpen"_L1,
      [](const Source &from) { return !from.names.settledStores.contains(u"EVENT_STORE_WO"_s); }},
     {"indexStaging.isOpen"_L1,
@@ -316,9 +284,33 @@ const QList<ListFact> &listFacts()
     return facts;
 }
 
-Facts flagsFrom(const Source &from)
+/// Each setting is a text, "spark.masterCount", and a flag of that name, which holds unless it is
+/// empty or false.
+void addSettings(Facts &facts, QLatin1StringView name, const auto &part)
+{
+    for (const Setting &setting : settingsOf(part)) {
+        const QString key = name + u'.' + setting.key;
+        const QVariant value = setting.of.read(&part);
+        const QString text = textOf(value);
+        facts.texts.insert(key, text);
+        facts.flags.insert(key,
+                           value.typeId() == QMetaType::Bool ? value.toBool() : !text.isEmpty());
+    }
+}
+
+Facts factsOfCluster(const ClusterPlan &plan)
 {
     Facts facts;
+    addSettings(facts, "eventStore"_L1, plan.eventStore);
+    addSettings(facts, "deploymentSync"_L1, plan.deploymentSync);
+    addSettings(facts, "cluster"_L1, plan.cluster);
+    addSettings(facts, "spark"_L1, plan.spark);
+    addSettings(facts, "eventProcessor"_L1, plan.eventProcessor);
+    return facts;
+}
+
+Facts flagsFrom(const Source &from, Facts facts = {})
+{
     for (const FlagFact &fact : kFlags)
         facts.flags.insert(fact.name, fact.value(from));
     return facts;
@@ -360,7 +352,8 @@ FactsOfNodes::FactsOfNodes(const ProductProfile &profile, const ClusterPlan &pla
     : m_profile(profile),
       m_plan(plan),
       m_secrets(secrets),
-      m_names(names)
+      m_names(names),
+      m_cluster(factsOfCluster(plan))
 {
     for (const NodePlan &node : plan.nodes)
         m_members.append({{u"ip"_s, node.ip}, {u"port"_s, QString::number(node.port)}});
@@ -369,7 +362,8 @@ FactsOfNodes::FactsOfNodes(const ProductProfile &profile, const ClusterPlan &pla
 Facts FactsOfNodes::of(const NodePlan &node) const
 {
     const Source from{m_profile, m_plan, node, m_secrets, m_names, m_members};
-    Facts facts = flagsFrom(from);
+    Facts facts = flagsFrom(from, m_cluster);
+    addSettings(facts, "node"_L1, node);
     for (const TextFact &fact : kTexts)
         facts.texts.insert(fact.name, fact.value(from));
     addDatabaseFacts(facts, m_plan, node, m_secrets, m_names);
@@ -388,7 +382,9 @@ Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const Nod
 const FactNames &factNames()
 {
     static const FactNames known = [] {
-        FactNames names;
+        Facts settings = factsOfCluster({});
+        addSettings(settings, "node"_L1, NodePlan());
+        FactNames names{settings.texts.keys(), settings.flags.keys(), {}};
         for (const TextFact &fact : kTexts)
             names.texts.append(fact.name);
         for (const FlagFact &fact : kFlags)

@@ -39,6 +39,7 @@ private:
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     const HomeNames &m_names;
+    Facts m_cluster;
     QList<QMap<QString, QString>> m_members; ///< an item for each node
 };
 
@@ -46,7 +47,7 @@ private:
 Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
                const Secrets &secrets);
 
-/// Only the flags, which cost little however many nodes there are.
+/// Only the computed flags, which cost little however many nodes there are.
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
 /// The event processor of the first two receivers, never more, runs in HA mode (facts: event

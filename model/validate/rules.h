@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pack/jars.h"
+#include "plan/planvalues.h"
 #include "profile/ports.h"
 #include "validate/validate.h"
 
@@ -34,6 +35,7 @@ struct RuleInput {
     const ProductProfile *profile = nullptr;
     QList<QList<EffectivePort>> ports; ///< of each node; empty lists without a profile
     const PackSurveys &packs;
+    QList<PlanValue> values;
 
     /// Whether the packs themselves tell which jars are missing.
     bool knowsJars() const;

@@ -1,4 +1,3 @@
-#include "plan/planfields.h"
 #include "support/oneline.h"
 #include "support/text.h"
 #include "validate/rules.h"
@@ -19,38 +18,39 @@ bool isControl(QChar c)
     return changesDisplay(c) || c.unicode() >= 0xfffe;
 }
 
-/// Calls `visit(where, text)` for every text of the plan; on a plan that is not const the text can
-/// be changed.
-template <typename Plan, typename Visit>
-void visitTexts(Plan &plan, Visit visit)
+/// Calls `visit(where, text)` for every text of the plan.
+void visitTexts(const RuleInput &input, const auto &visit)
 {
-    ValueVisitor visitor([&visit](const QString &where, auto &value) {
-        using Value = std::remove_cvref_t<decltype(value)>;
-        if constexpr (std::same_as<Value, QString>)
-            visit(where, value);
-        else if constexpr (std::same_as<Value, QStringList>)
-            for (auto &text : value)
-                visit(where, text);
-    });
-    visitFields(visitor, plan);
+    for (const PlanValue &each : input.values) {
+        if (!each.isText())
+            continue;
+        if (each.value.typeId() == QMetaType::QString)
+            visit(each.where, each.value.toString());
+        else
+            for (const QString &text : each.value.toStringList())
+                visit(each.where, text);
+    }
 }
 
-/// A fix of the texts at `where`.
-template <typename Change>
-Fix textFix(const QString &label, const QString &where, Change change)
+/// A fix of the text or the texts at `where`.
+Fix textFix(const QString &label, const QString &where, void (*change)(QString &text))
 {
     return {label, [where, change](ClusterPlan &plan) {
-                visitTexts(plan, [&](const QString &key, QString &text) {
-                    if (key == where)
-                        change(text);
-                });
+                const std::optional<PlanValue> found = valueAt(plan, where);
+                if (!found)
+                    return;
+                QStringList texts = found->value.toStringList();
+                std::ranges::for_each(texts, change);
+                setValueAt(plan, where,
+                           found->value.typeId() == QMetaType::QString ? QVariant(texts.value(0))
+                                                                       : texts);
             }};
 }
 
 /// Carbon replaces ${name} by a system property when it reads the file (facts: files, values).
 void placeholder(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input.plan, [&](const QString &where, const QString &text) {
+    visitTexts(input, [&](const QString &where, const QString &text) {
         if (text.contains("${"_L1))
             issues.add(where, Text::tr("\"%1\" contains ${").arg(text),
                        Text::tr("The server replaces ${name} with a system property."),
@@ -64,7 +64,7 @@ void placeholder(const RuleInput &input, Issues &issues)
 
 void controlCharacter(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input.plan, [&](const QString &where, const QString &text) {
+    visitTexts(input, [&](const QString &where, const QString &text) {
         if (std::ranges::any_of(text, isControl) || !text.isValidUtf16())
             issues.add(
                 where,
@@ -81,7 +81,7 @@ void controlCharacter(const RuleInput &input, Issues &issues)
 /// Values are not trimmed by the products (facts: files, values).
 void outerBlanks(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input.plan, [&](const QString &where, const QString &text) {
+    visitTexts(input, [&](const QString &where, const QString &text) {
         if (text.trimmed() != text && std::ranges::none_of(text, isControl))
             issues.add(where, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
@@ -104,7 +104,7 @@ QString ipv6In(const QString &text)
 template <bool ofNodes>
 void ipv6Address(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input.plan, [&](const QString &where, const QString &text) {
+    visitTexts(input, [&](const QString &where, const QString &text) {
         const QString address = ipv6In(text);
         if (!address.isEmpty() && where.startsWith("nodes/"_L1) == ofNodes)
             issues.add(

@@ -1,6 +1,6 @@
 #include "validate/validate.h"
 
-#include "plan/planfields.h"
+#include "plan/planvalues.h"
 #include "validate/rulefacts.h"
 #include "validate/rules.h"
 
@@ -30,12 +30,12 @@ QHash<QString, qsizetype> keyOrder()
     ClusterPlan plan;
     plan.nodes.append(NodePlan());
     plan.hosts.append(HostEntry());
-    ValueVisitor visitor([&order](const QString &key, const auto &) {
+    for (const PlanValue &value : valuesOf(plan)) {
+        const QString &key = value.where;
         for (qsizetype end = key.indexOf(u'/'); end >= 0; end = key.indexOf(u'/', end + 1))
             order.insert(key.first(end), order.value(key.first(end), order.size()));
         order.insert(key, order.size());
-    });
-    visitFields(visitor, plan);
+    }
     return order;
 }
 
@@ -103,7 +103,7 @@ bool RuleInput::knowsJars() const
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackSurveys &packs)
 {
-    const RuleInput input{plan, profile, portsOfNodes(plan, profile), packs};
+    const RuleInput input{plan, profile, portsOfNodes(plan, profile), packs, valuesOf(plan)};
     Issues issues;
     for (const std::span<const Rule> table : ruleTables()) {
         for (const Rule &rule : table) {

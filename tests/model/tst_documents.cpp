@@ -1,5 +1,5 @@
-#include "plan/planfields.h"
 #include "plan/planjson.h"
+#include "plan/planvalues.h"
 #include "profile/profilecatalog.h"
 #include "support/stock.h"
 #include "validate/validate.h"
@@ -74,73 +74,24 @@ struct PlanKey {
     QStringList words;
 };
 
-/// Lists the keys of planfields.h: "nodes/NUMBER/ip".
-class KeyList {
-public:
-    QList<PlanKey> keys;
-
-    void value(QLatin1StringView key, const auto & /*value*/,
-               Presence presence = Presence::Required)
-    {
-        add(key, presence, {});
-    }
-    void choice(QLatin1StringView key, const auto & /*value*/, const auto &words,
-                Presence presence = Presence::Required)
-    {
-        QStringList texts;
-        for (const auto &word : words)
-            texts.append(word.word);
-        add(key, presence, texts);
-    }
-    void choices(QLatin1StringView key, const auto &value, const auto &words)
-    {
-        choice(key, value, words);
-    }
-    void type(QLatin1StringView key, const auto & /*type*/)
-    {
-        QStringList ids;
-        for (const DatabaseType &type : databaseTypes())
-            ids.append(type.name);
-        add(key, Presence::Required, ids);
-    }
-    void table(QLatin1StringView key, const auto & /*entries*/)
-    {
-        add(key + u"/NAME"_s, Presence::Required, {});
-    }
-    void object(QLatin1StringView key, const auto &part, Presence /*presence*/ = {})
-    {
-        enter(m_path == "databases/"_L1 ? u"PURPOSE"_s : QString(key), part);
-    }
-    void named(QLatin1StringView key, const auto &parts) { enter(key + u"/NAME"_s, parts.first()); }
-    void list(QLatin1StringView key, const auto &parts)
-    {
-        enter(key + u"/NUMBER"_s, parts.first());
-    }
-
-private:
-    void add(const QString &key, Presence presence, const QStringList &words)
-    {
-        if (std::ranges::find(keys, m_path + key, &PlanKey::path) == keys.end())
-            keys.append({m_path + key, presence != Presence::Required, words});
-    }
-    void enter(const QString &key, const auto &part)
-    {
-        const QString path = std::exchange(m_path, m_path + key + u'/');
-        visitFields(*this, part);
-        m_path = path;
-    }
-
-    QString m_path;
-};
-
+/// The keys of settings.cpp: "nodes/NUMBER/ip".
 QList<PlanKey> planKeys()
 {
     ClusterPlan plan;
-    plan.deploymentSync.kind = SyncKind::Svn;
+    plan.connection().name = u"NAME"_s;
+    plan.hosts.append({u"NAME"_s, {}});
     plan.nodes.append(NodePlan());
-    KeyList list;
-    visitFields(list, std::as_const(plan));
-    return list.keys;
+    QList<PlanKey> keys;
+    for (auto [where, setting, value] : valuesOf(plan)) {
+        where.replace(u"/0/"_s, u"/NUMBER/"_s)
+            .replace(u"databases/users/"_s, u"databases/PURPOSE/"_s);
+        if (!where.startsWith("databases/"_L1) || where.contains("PURPOSE"_L1))
+            keys.append(
+                {where,
+                 setting->presence == Presence::Optional || setting->presence == Presence::IfSet,
+                 setting->of.words ? setting->of.words() : QStringList()});
+    }
+    return keys;
 }
 
 } // namespace
@@ -176,7 +127,7 @@ private slots:
         QVERIFY(count > 50);
     }
 
-    /// `model/plan/planfields.h`, or below the folder of the document; not `profiles/ID.xml`.
+    /// `model/plan/settings.cpp`, or below the folder of the document; not `profiles/ID.xml`.
     void named_files_exist()
     {
         static const QRegularExpression placeholder(u"[/_][A-Z]{2}"_s);

@@ -181,7 +181,7 @@ void TestPlanJson::whatHasNoMeaningInVersion2IsRefused_data()
     row("no connection", "\"main\": {", "\"main\": {}, \"rest\": {",
         u"connections/main/type: is missing"_s);
     row("other server", "\"type\": \"mysql\"", "\"type\": \"db2\"",
-        u"9: connections/main/type: \"db2\" is not supported yet; use \"mysql\""_s);
+        u"9: connections/main/type: \"db2\" is not valid; use \"mysql\""_s);
     row("port as text", "3306", "\"3306\"", u"11: connections/main/port: must be a whole number"_s);
     row("database as text", "\"local\": {", "\"local\": \"x\", \"rest\": {",
         u"databases/local: must be a JSON object: {...}"_s);

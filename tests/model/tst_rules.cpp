@@ -1,4 +1,4 @@
-#include "plan/planfields.h"
+#include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 #include "validate/validate.h"
@@ -224,10 +224,10 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     const auto ipv6 = [&row](const char *where, const QString &value) {
         row(qPrintable(u"error address.ipv6 "_s + QLatin1StringView(where)),
             [key = QString::fromLatin1(where), value](ClusterPlan &p) {
-                if (auto *text = valueAt<QString>(p, key))
-                    *text = value;
-                else if (auto *list = valueAt<QStringList>(p, key))
-                    list->last() = value;
+                const QVariant now = valueAt(p, key)->value;
+                setValueAt(p, key,
+                           now.typeId() == QMetaType::QString ? QVariant(value)
+                                                              : now.toStringList().mid(1) << value);
             });
     };
     ipv6("connections/main/host", u"2001:db8::5"_s);

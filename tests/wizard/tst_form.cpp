@@ -24,14 +24,8 @@ struct DomainForm {
     DomainForm() : form(session)
     {
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        edit = form.addRow()->addLine({.label = u"Cluster &domain"_s,
-                                       .name = u"clusterDomainEdit"_s,
-                                       .where = u"cluster/domain"_s,
-                                       .undoText = u"change of the domain"_s});
-        other = form.addRow()->addLine({.label = u"&Host"_s,
-                                        .name = u"hostEdit"_s,
-                                        .where = u"connections/*/host"_s,
-                                        .undoText = u"change of the host"_s});
+        edit = form.addRow()->addLine({u"cluster/domain"_s, u"clusterDomainEdit"_s});
+        other = form.addRow()->addLine({u"connections/*/host"_s, u"hostEdit"_s});
         form.resize(800, 300);
         form.load(session.plan());
         form.show();
@@ -89,17 +83,18 @@ private slots:
     void issue_waits_for_the_last_key_and_goes_at_once()
     {
         DomainForm under;
+        const QString help = under.edit->accessibleDescription();
         under.edit->setFocus();
         under.edit->selectAll();
         QTest::keyClick(under.edit, Qt::Key_Delete);
         QVERIFY(under.issue->isHidden());
         QTRY_VERIFY(under.issue->isVisible());
         QCOMPARE(under.edit->actions().size(), 1);
-        QVERIFY(!under.edit->accessibleDescription().isEmpty());
+        QVERIFY(under.edit->accessibleDescription() != help);
         QTest::keyClicks(under.edit, u"a"_s);
         QVERIFY(under.issue->isHidden());
         QCOMPARE(under.edit->actions().size(), 0);
-        QVERIFY(under.edit->accessibleDescription().isEmpty());
+        QCOMPARE(under.edit->accessibleDescription(), help);
     }
 
     void issue_appears_at_once_when_the_field_is_left()
@@ -163,19 +158,11 @@ private slots:
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         Form form(session);
         FormRow *row = form.addRow();
-        QSpinBox *number = row->addNumber({.label = u"&Port"_s,
-                                           .name = u"portEdit"_s,
-                                           .where = u"connections/*/port"_s,
-                                           .undoText = u"port"_s});
-        QCheckBox *check = row->addCheck({.label = u"&Append"_s,
-                                          .name = u"appendCheck"_s,
-                                          .where = u"deploymentSync/appendTenantId"_s,
-                                          .undoText = u"append"_s});
+        QSpinBox *number = row->addNumber(u"connections/*/port"_s, u"portEdit"_s);
+        QCheckBox *check = row->addCheck(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
         QComboBox *choice = row->addChoice(
-            {.label = u"&Store"_s,
+            {.where = u"eventStore/kind"_s,
              .name = u"storeChoice"_s,
-             .where = u"eventStore/kind"_s,
-             .undoText = u"store"_s,
              .choices =
                  [](const ClusterPlan &) {
                      return QStringList{u"HBase"_s, u"MySQL"_s};
@@ -206,10 +193,7 @@ private slots:
         plan.connection().port = 70000;
         session.start(plan);
         Form form(session);
-        const QSpinBox *number = form.addRow()->addNumber({.label = u"&Port"_s,
-                                                           .name = u"portEdit"_s,
-                                                           .where = u"connections/*/port"_s,
-                                                           .undoText = u"port"_s});
+        const QSpinBox *number = form.addRow()->addNumber(u"connections/*/port"_s, u"portEdit"_s);
         form.load(session.plan());
         QCOMPARE(number->value(), 70000);
         QVERIFY(!session.isModified());

@@ -41,10 +41,7 @@ public:
         : PlanPage(session, {title, u"Why it exists."_s}, {prefix}),
           m_form(addForm())
     {
-        m_form->addRow()->addLine({.label = u"&Domain"_s,
-                                   .name = title + u"Edit"_s,
-                                   .where = u"cluster/domain"_s,
-                                   .undoText = u"change of the domain"_s});
+        m_form->addRow()->addLine({u"cluster/domain"_s, title + u"Edit"_s});
         auto *list = new QListWidget;
         list->setObjectName(title + u"List"_s);
         list->addItems({u"one"_s, u"two"_s});

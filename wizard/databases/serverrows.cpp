@@ -103,23 +103,18 @@ void ServerRows::load(const ClusterPlan &plan)
 void ServerRows::addServerRow()
 {
     FormRow *row = m_form.addRow();
-    row->addChoice(
-        {.label = DatabasesPage::tr("&Server"),
-         .name = u"databaseTypeBox"_s,
-         .where = connectionKey("type"_L1),
-         .undoText = tr("change of the server type"),
-         .help =
-             tr("The type of database server. It determines the JDBC URL, the driver and the SQL."),
-         .width = kKindWidth,
-         .choices = [](const ClusterPlan &) { return typeTitles(); },
-         .read =
-             [this](const ClusterPlan &plan) {
-                 return int(connectionNamed(plan, m_name).type - databaseTypes().data());
-             },
-         .write =
-             [this](ClusterPlan &plan, int index) {
-                 changeServer(plan, m_name, databaseTypes()[std::size_t(index)]);
-             }});
+    row->addChoice({.where = connectionKey("type"_L1),
+                    .name = u"databaseTypeBox"_s,
+                    .width = kKindWidth,
+                    .choices = [](const ClusterPlan &) { return typeTitles(); },
+                    .read =
+                        [this](const ClusterPlan &plan) {
+                            return int(connectionNamed(plan, m_name).type - databaseTypes().data());
+                        },
+                    .write =
+                        [this](ClusterPlan &plan, int index) {
+                            changeServer(plan, m_name, databaseTypes()[std::size_t(index)]);
+                        }});
     m_driver = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
     m_driver->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driver, connectionKey("driverJar"_L1));
@@ -133,24 +128,11 @@ void ServerRows::addServerRow()
 void ServerRows::addHostRow()
 {
     m_hostRow = m_form.addRow();
+    m_hostRow->addLine({connectionKey("host"_L1), u"mysqlHostEdit"_s});
+    m_hostRow->addNumber(connectionKey("port"_L1), u"mysqlPortEdit"_s);
     m_hostRow->addLine(
-        {DatabasesPage::tr("&Host"), u"mysqlHostEdit"_s, connectionKey("host"_L1),
-         tr("change of the database host"),
-         tr("The host of the database server in every JDBC URL. All nodes must reach it, so do not "
-            "enter localhost. Separate several fail-over hosts with commas."),
-         kNameWidth});
-    m_hostRow->addNumber({.label = DatabasesPage::tr("P&ort"),
-                          .name = u"mysqlPortEdit"_s,
-                          .where = connectionKey("port"_L1),
-                          .undoText = tr("change of the database port"),
-                          .help = tr("The port of the database server in every JDBC URL."),
-                          .minimum = 1});
-    m_hostRow->addLine(
-        {.label = DatabasesPage::tr("Ser&vice"),
+        {.where = connectionKey("service"_L1),
          .name = u"databaseServiceEdit"_s,
-         .where = connectionKey("service"_L1),
-         .undoText = tr("change of the service"),
-         .help = tr("The Oracle service name in every JDBC URL. Enter a SID as :SID."),
          .width = kServiceWidth,
          .read =
              [this](const ClusterPlan &plan) {
@@ -168,23 +150,15 @@ void ServerRows::addHostRow()
                  if (connection.service.startsWith(u':'))
                      connection.sid = std::exchange(connection.service, {}).sliced(1);
              }});
-    m_hostRow->addLine(
-        {tr("Ins&tance"), u"databaseInstanceEdit"_s, connectionKey("instance"_L1),
-         tr("change of the instance"),
-         tr("A named instance of SQL Server. Leave it empty to connect to the port."),
-         kServiceWidth});
+    m_hostRow->addLine({connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceWidth});
 }
 
 void ServerRows::addUrlRow()
 {
     m_urlRow = m_form.addRow();
     QLineEdit *url = m_urlRow->addLine(
-        {.label = tr("UR&L"),
+        {.where = connectionKey("url"_L1),
          .name = u"databaseUrlEdit"_s,
-         .where = connectionKey("url"_L1),
-         .undoText = tr("change of the URL"),
-         .help = tr("The JDBC URL of every datasource, with its URL parameters. Do not enter a "
-                    "password in it."),
          .width = kToEdge,
          .placeholder = u"jdbc:mysql://db1,db2/{database}?useSSL=false"_s,
          .read =
@@ -205,10 +179,7 @@ void ServerRows::addUrlRow()
 void ServerRows::addAccountRows()
 {
     m_accountRow = m_form.addRow();
-    m_accountRow->addLine({DatabasesPage::tr("&User"), u"mysqlUserEdit"_s, connectionKey("user"_L1),
-                           tr("change of the database user"),
-                           tr("Needs all privileges on these databases, from every node."),
-                           kNameWidth});
+    m_accountRow->addLine({connectionKey("user"_L1), u"mysqlUserEdit"_s});
     m_passwords = {new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
                    new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_accountRow->addField(DatabasesPage::tr("Pass&word"), m_passwords[0],

@@ -105,32 +105,15 @@ void DeploymentSyncPage::addCards()
 void DeploymentSyncPage::addRepositoryRows()
 {
     FormRow *row = m_form->addRow();
-    row->addLine({.label = tr("Repository &URL"),
-                  .name = u"svnUrlEdit"_s,
-                  .where = u"deploymentSync/url"_s,
-                  .undoText = tr("change of the repository's URL"),
-                  .help = tr("Sets SvnUrl in carbon.xml. All nodes must reach this URL."),
-                  .width = kToEdge});
+    row->addLine({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kToEdge});
     m_svnParts.append(row);
 
     row = m_form->addRow();
-    row->addCheck(
-        {.label = tr("Append the &tenant ID to the URL"),
-         .name = u"appendTenantIdCheck"_s,
-         .where = u"deploymentSync/appendTenantId"_s,
-         .undoText = tr("change of the tenant ID in the URL"),
-         .help = tr(
-             "Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.")});
+    row->addCheck(u"deploymentSync/appendTenantId"_s, u"appendTenantIdCheck"_s);
     m_svnParts.append(row);
 
     row = m_form->addRow();
-    row->addLine(
-        {.label = tr("Use&r"),
-         .name = u"svnUserEdit"_s,
-         .where = u"deploymentSync/user"_s,
-         .undoText = tr("change of the repository's user"),
-         .help = tr("Sets SvnUser in carbon.xml. This user needs write access to the repository."),
-         .width = kUserWidth});
+    row->addLine({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserWidth});
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
                   u"svn/password"_s, kUserWidth);
@@ -163,12 +146,8 @@ void DeploymentSyncPage::addCommitterRow()
 {
     FormRow *row = m_form->addRow();
     row->addChoice(
-        {.label = tr("No&de that commits"),
+        {.where = kCommitter,
          .name = u"committerBox"_s,
-         .where = kCommitter,
-         .undoText = tr("change of the committing node"),
-         .help = tr("Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; "
-                    "other nodes do not commit them."),
          .width = kUserWidth,
          .choices = committers,
          .read =

@@ -150,49 +150,26 @@ void EventStorePage::addQuorumRow()
         session().endMerge();
         quorum->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
     });
-    m_quorumRow->addNumber(
-        {.label = tr("P&ort"),
-         .name = u"zookeeperPortEdit"_s,
-         .where = u"eventStore/zookeeperPort"_s,
-         .undoText = tr("change of the ZooKeeper port"),
-         .help = tr("The port on all of these hosts, usually 2181. Sets "
-                    "hbase.zookeeper.property.clientPort in analytics-datasources.xml."),
-         .minimum = 1});
+    m_quorumRow->addNumber(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
 }
 
 void EventStorePage::addHBaseRows()
 {
     m_masterRow = m_form->addRow();
-    m_masterRow->addLine(
-        {tr("HBase ma&ster"), u"hbaseMasterEdit"_s, u"eventStore/hbaseMaster"_s,
-         tr("change of the HBase master"),
-         tr("Sets hbase.master in analytics-datasources.xml: host and port of the master."),
-         kHostWidth, u"hbase1:60000"_s});
+    m_masterRow->addLine({.where = u"eventStore/hbaseMaster"_s,
+                          .name = u"hbaseMasterEdit"_s,
+                          .width = kHostWidth,
+                          .placeholder = u"hbase1:60000"_s});
     m_hdfsRow = m_form->addRow();
-    m_hdfsRow->addLine({tr("HDFS NameNod&e"), u"hdfsEdit"_s, u"eventStore/hdfs"_s,
-                        tr("change of the HDFS address"),
-                        tr("Sets fs.default.name in analytics-datasources.xml: hdfs://, host and "
-                           "port of the NameNode."),
-                        kHostWidth});
-    m_hdfsRow->addLine({tr("&Data folder"), u"dfsDataDirEdit"_s, u"eventStore/dfsDataDir"_s,
-                        tr("change of the HDFS data folder"),
-                        tr("Sets dfs.data.dir in analytics-datasources.xml. Use the value from "
-                           "Hadoop's own configuration."),
-                        kDataFolderWidth});
+    m_hdfsRow->addLine({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostWidth});
+    m_hdfsRow->addLine({u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidth});
     m_hdfsRow->setExplanation(tr("The folder where the Hadoop hosts keep HDFS data."));
 }
 
 void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
-    m_databaseRow->addLine(
-        {.label = tr("Data&base"),
-         .name = u"eventStoreDatabaseEdit"_s,
-         .where = eventDatabase().where(),
-         .undoText = tr("change of the event store's database"),
-         .help = tr("The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in "
-                    "analytics-datasources.xml."),
-         .width = kHostWidth});
+    m_databaseRow->addLine({eventDatabase().where(), u"eventStoreDatabaseEdit"_s, kHostWidth});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }

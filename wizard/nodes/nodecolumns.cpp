@@ -1,6 +1,7 @@
 #include "nodes/nodecolumns.h"
 
-#include <QCoreApplication>
+#include "plan/planvalues.h"
+#include "support/text.h"
 
 #include <algorithm>
 #include <array>
@@ -10,89 +11,66 @@ namespace das {
 namespace {
 
 struct ColumnRow {
-    const char *title;
-    const char *help;
-    QLatin1StringView key;
-    const char *sample; ///< what usually stands there, at its widest
-    QString NodePlan::*text = nullptr;
-    int NodePlan::*number = nullptr;
+    QLatin1StringView key;       ///< of the node's setting, which has its title and help
+    const char *sample = "";     ///< what usually stands there, at its widest
+    const char *title = nullptr; ///< of a column that is not one whole setting
+    const char *help = nullptr;
     std::optional<Role> role = std::nullopt;
 };
 
 /// In the order of NodeColumn.
-const std::array<ColumnRow, kNodeColumnCount> &columnRows()
-{
-    static const std::array<ColumnRow, kNodeColumnCount> rows{
-        {{QT_TRANSLATE_NOOP("das::NodeColumns", "Node"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "A short name, such as receiver1. Its bundle has the same name."),
-          "id"_L1, "dashboard1", &NodePlan::id},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Receiver"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "Receives and stores events. Starts with -receiverNode."),
-          "roles"_L1, "", nullptr, nullptr, Role::Receiver},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Indexer"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "Indexes stored events for search. Starts with -indexerNode."),
-          "roles"_L1, "", nullptr, nullptr, Role::Indexer},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Analyzer"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "Runs the Spark scripts. Starts with -analyzerNode."),
-          "roles"_L1, "", nullptr, nullptr, Role::Analyzer},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Dashboard"),
-          QT_TRANSLATE_NOOP("das::NodeColumns", "Shows the results in dashboards."), "roles"_L1, "",
-          nullptr, nullptr, Role::Dashboard},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Address"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "Sets localMemberHost in axis2.xml. All other nodes must reach this "
-                            "address, so do not enter localhost."),
-          "ip"_L1, "192.168.100.200", &NodePlan::ip},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Cluster port"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "Sets localMemberPort in axis2.xml, without the port offset. Open this "
-                            "port between all nodes. Nodes on one host need different ports."),
-          "port"_L1, "40000", nullptr, &NodePlan::port},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Port offset"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "Sets Offset in carbon.xml, which is added to the server's ports. "
-                            "Nodes on one host need different offsets."),
-          "portOffset"_L1, "100", nullptr, &NodePlan::portOffset},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "HTTPS"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "The port of the management console, computed from the port offset."),
-          {},
-          "19443"},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Host name"),
-          QT_TRANSLATE_NOOP("das::NodeColumns", "Sets HostName in carbon.xml, which appears in "
-                                                "links. Users and clients must resolve it."),
-          "hostName"_L1, "das.qa.wso2.dashboard", &NodePlan::hostName},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Management host name"),
-          QT_TRANSLATE_NOOP(
-              "das::NodeColumns",
-              "Sets MgtHostName in carbon.xml: the host name of the management console."),
-          "managementHostName"_L1, "mgt.das.qa.wso2.dashboard", &NodePlan::managementHostName},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Database"),
-          QT_TRANSLATE_NOOP(
-              "das::NodeColumns",
-              "The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its "
-              "own database. Not used if the Databases page keeps local registries in H2 files."),
-          "database"_L1, "dasdashboard", &NodePlan::database},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Installation folder"),
-          QT_TRANSLATE_NOOP(
-              "das::NodeColumns",
-              "The folder on the node that contains the unpacked product pack (DAS_HOME)."),
-          "home"_L1, "", &NodePlan::home},
-         {QT_TRANSLATE_NOOP("das::NodeColumns", "Settings from"),
-          QT_TRANSLATE_NOOP("das::NodeColumns",
-                            "For a new or lost node: the node whose configuration, keystores and "
-                            "jars it gets."),
-          "like"_L1, "dashboard1", &NodePlan::like}}};
-    return rows;
-}
+constexpr std::array<ColumnRow, kNodeColumnCount> kColumnRows{
+    {{"id"_L1, "dashboard1"},
+     {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Receiver"),
+      QT_TRANSLATE_NOOP("das", "Receives and stores events. Starts with -receiverNode."),
+      Role::Receiver},
+     {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Indexer"),
+      QT_TRANSLATE_NOOP("das", "Indexes stored events for search. Starts with -indexerNode."),
+      Role::Indexer},
+     {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Analyzer"),
+      QT_TRANSLATE_NOOP("das", "Runs the Spark scripts. Starts with -analyzerNode."),
+      Role::Analyzer},
+     {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Dashboard"),
+      QT_TRANSLATE_NOOP("das", "Shows the results in dashboards."), Role::Dashboard},
+     {"ip"_L1, "192.168.100.200"},
+     {"port"_L1, "40000"},
+     {"portOffset"_L1, "100"},
+     {{},
+      "19443",
+      QT_TRANSLATE_NOOP("das", "HTTPS"),
+      QT_TRANSLATE_NOOP("das",
+                        "The port of the management console, computed from the port offset.")},
+     {"hostName"_L1, "das.qa.wso2.dashboard"},
+     {"managementHostName"_L1, "mgt.das.qa.wso2.dashboard"},
+     {"database"_L1, "dasdashboard"},
+     {"home"_L1},
+     {"like"_L1, "dashboard1"}}};
 
 const ColumnRow &rowOf(NodeColumn column)
 {
-    return columnRows().at(static_cast<std::size_t>(column));
+    return kColumnRows.at(static_cast<std::size_t>(column));
+}
+
+/// nullptr for roles and HTTPS.
+const Setting *settingOf(NodeColumn column)
+{
+    const std::span<const Setting> settings = settingsOf(NodePlan());
+    return rowOf(column).title != nullptr
+               ? nullptr
+               : &*std::ranges::find(settings, rowOf(column).key, &Setting::key);
+}
+
+const char *englishTitle(NodeColumn column)
+{
+    const Setting *setting = settingOf(column);
+    return setting == nullptr ? rowOf(column).title : setting->label;
+}
+
+/// Invalid for roles and HTTPS.
+QVariant cellValue(const NodePlan &node, NodeColumn column)
+{
+    const Setting *setting = settingOf(column);
+    return setting == nullptr ? QVariant() : setting->of.read(&node);
 }
 
 /// What spreadsheets hold for a tick.
@@ -121,12 +99,13 @@ QList<NodeColumn> columnsOf(NodeView view)
 
 QString columnTitle(NodeColumn column)
 {
-    return QCoreApplication::translate("das::NodeColumns", rowOf(column).title);
+    return Text::tr(englishTitle(column));
 }
 
 QString columnHelp(NodeColumn column)
 {
-    return QCoreApplication::translate("das::NodeColumns", rowOf(column).help);
+    const Setting *setting = settingOf(column);
+    return Text::tr(setting == nullptr ? rowOf(column).help : setting->help);
 }
 
 QString columnKey(NodeColumn column)
@@ -149,7 +128,7 @@ std::optional<NodeColumn> columnNamed(QStringView name)
     };
     for (int i = 0; i < kNodeColumnCount; ++i) {
         const auto column = static_cast<NodeColumn>(i);
-        if (same(columnTitle(column)) || same(QLatin1StringView(rowOf(column).title)) ||
+        if (same(columnTitle(column)) || same(QLatin1StringView(englishTitle(column))) ||
             (!roleOf(column) && same(columnKey(column))))
             return column;
     }
@@ -163,52 +142,36 @@ std::optional<Role> roleOf(NodeColumn column)
 
 bool isNumber(NodeColumn column)
 {
-    return rowOf(column).number != nullptr || column == NodeColumn::Https;
+    return cellValue({}, column).typeId() == QMetaType::Int || column == NodeColumn::Https;
 }
 
 bool isName(NodeColumn column)
 {
-    return rowOf(column).text != nullptr && column != NodeColumn::Address &&
+    return cellValue({}, column).typeId() == QMetaType::QString && column != NodeColumn::Address &&
            column != NodeColumn::Like;
 }
 
 QString cellText(const NodePlan &node, NodeColumn column)
 {
-    const ColumnRow &row = rowOf(column);
-    if (row.text != nullptr)
-        return node.*row.text;
-    if (row.number != nullptr)
-        return QString::number(node.*row.number);
-    if (const std::optional<Role> role = roleOf(column); role && node.roles.testFlag(*role))
-        return u"yes"_s;
-    return {};
+    const std::optional<Role> role = roleOf(column);
+    return role && node.roles.testFlag(*role) ? u"yes"_s : cellValue(node, column).toString();
 }
 
 std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QString &text)
 {
-    const ColumnRow &row = rowOf(column);
-    if (row.text != nullptr) {
-        node.*row.text = text.trimmed();
-        return std::nullopt;
-    }
-    if (row.number != nullptr) {
-        bool isWhole = false;
-        const int number = text.trimmed().toInt(&isWhole);
-        if (!isWhole)
-            return QCoreApplication::translate("das::NodeColumns", "\"%1\" is not a number")
-                .arg(text);
-        node.*row.number = number;
+    if (const Setting *setting = settingOf(column)) {
+        const QVariant value = valueOfText(text.trimmed(), {{}, setting, setting->of.read(&node)});
+        if (!value.isValid())
+            return Text::tr("\"%1\" is not a number").arg(text);
+        setting->of.write(&node, value);
         return std::nullopt;
     }
     const std::optional<Role> role = roleOf(column);
     if (!role)
-        return QCoreApplication::translate("das::NodeColumns",
-                                           "%1 is computed and cannot be changed")
-            .arg(columnTitle(column));
+        return Text::tr("%1 is computed and cannot be changed").arg(columnTitle(column));
     const std::optional<bool> tick = tickOf(text);
     if (!tick)
-        return QCoreApplication::translate("das::NodeColumns", "Enter yes or no, not \"%1\"")
-            .arg(text);
+        return Text::tr("Enter yes or no, not \"%1\"").arg(text);
     node.roles.setFlag(*role, *tick);
     return std::nullopt;
 }

@@ -40,20 +40,10 @@ struct PageHeading {
 ///         {
 ///             m_form = addForm();                   // scrolls, never sideways
 ///             FormRow *row = m_form->addRow();
-///             row->addNumber({.label = tr("Spark &masters"),
-///                             .name = u"sparkMasterCountEdit"_s, // objectName: tests find it
-///                             .where = u"spark/masterCount"_s,   // key of the plan file: issues
-///                             .undoText = tr("change of Spark masters"),
-///                             .help = tr("carbon.spark.master.count in spark-defaults.conf."),
-///                             .maximum = 99});
-///             m_of = row->addText(u"sparkMasterOfLabel"_s);      // secondary text beside it
-///             row->setExplanation(tr("One works, the other takes over."));
-///             row = m_form->addRow();
-///             row->addLine({.label = tr("Symbolic &link"),
-///                           .name = u"sparkSymbolicLinkEdit"_s,
-///                           .where = u"spark/symbolicLink"_s,
-///                           .undoText = tr("change of the symbolic link"),
-///                           .help = tr("carbon.das.symbolic.link in spark-defaults.conf.")});
+///             row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s); // key,
+///             objectName row->setExplanation(tr("One master is active, the others are on
+///             standby.")); m_form->addRow()->addLine({u"spark/symbolicLink"_s,
+///             u"sparkSymbolicLinkEdit"_s});
 ///         }
 ///         StepStatus status() const override
 ///         {

@@ -2,8 +2,8 @@
 
 #include "import/keptsnapshots.h"
 #include "plan/databases.h"
-#include "plan/planfields.h"
 #include "plan/planjson.h"
+#include "plan/planvalues.h"
 #include "profile/profilecatalog.h"
 #include "session/derivedvalues.h"
 #include "session/recentplans.h"
@@ -311,26 +311,12 @@ void PlanSession::markVisited(const QString &stepId)
     emit visitedChanged();
 }
 
-/// Calls `use(key, isEmpty)` for the texts and the lists of texts of a plan.
-template <typename Use>
-static void visitTexts(const ClusterPlan &plan, const QString &only, Use use)
-{
-    ValueVisitor visitor(
-        [&use](const QString &where, const auto &value) {
-            using Value = std::remove_cvref_t<decltype(value)>;
-            if constexpr (std::same_as<Value, QString> || std::same_as<Value, QStringList>)
-                use(where, value.isEmpty());
-        },
-        only);
-    visitFields(visitor, plan);
-}
-
 void PlanSession::noteGiven()
 {
-    visitTexts(m_plan, {}, [this](const QString &where, bool isEmpty) {
-        if (!isEmpty)
-            m_given.insert(where);
-    });
+    for (const PlanValue &each : valuesOf(m_plan)) {
+        if (each.isText() && !textOf(each.value).isEmpty())
+            m_given.insert(each.where);
+    }
 }
 
 bool PlanSession::isMissing(const Issue &issue) const
@@ -338,11 +324,8 @@ bool PlanSession::isMissing(const Issue &issue) const
     // What a pack lacks is known at once: nothing that is typed later brings it.
     if (m_allVisited || m_showsMissing || m_given.contains(issue.where) || isPackRule(issue.id))
         return false;
-    bool isMissing = false;
-    visitTexts(m_plan, issue.where, [&](const QString &where, bool isEmpty) {
-        isMissing = isMissing || (where == issue.where && isEmpty);
-    });
-    return isMissing;
+    const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
+    return found && found->isText() && textOf(found->value).isEmpty();
 }
 
 void PlanSession::setPlan(const ClusterPlan &plan)

@@ -3,7 +3,8 @@
 #include "look/grid.h"
 #include "look/icons.h"
 #include "look/shortcut.h"
-#include "plan/planfields.h"
+#include "plan/planvalues.h"
+#include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/fieldissue.h"
@@ -41,6 +42,16 @@ void describe(QWidget &field, const QString &description)
         focusOf(field).setAccessibleDescription(description);
 }
 
+QString labelAt(const QString &where)
+{
+    return Text::tr(settingAt(where)->label);
+}
+
+QString undoTextAt(const QString &where)
+{
+    return FormRow::tr("change of %1").arg(withoutShortcut(labelAt(where)));
+}
+
 } // namespace
 
 FormRow::FormRow(Form &form) : m_form(form)
@@ -66,14 +77,11 @@ FormRow::FormRow(Form &form) : m_form(form)
 QLineEdit *FormRow::addLine(const LineField &field)
 {
     auto *edit = new QLineEdit;
-    edit->setObjectName(field.name);
     edit->setPlaceholderText(field.placeholder);
-    setHelp(*edit, field.help);
-    addLabelled(field.label, edit);
+    addSetting(field.where, field.name, edit);
     bind(field.where, edit, field.width, [this, edit, field](const ClusterPlan &plan) {
         const QSignalBlocker blocker(edit);
-        const QString text =
-            field.read ? field.read(plan) : *valueAt<QString>(plan, m_form.keyOf(field.where));
+        const QString text = field.read ? field.read(plan) : valueOf(plan, field.where).toString();
         if (edit->text() != text)
             edit->setText(text);
     });
@@ -84,38 +92,37 @@ QLineEdit *FormRow::addLine(const LineField &field)
             if (field.write)
                 field.write(plan, text);
             else
-                *valueAt<QString>(plan, key) = text;
+                setValueAt(plan, key, text);
         };
-        m_form.session().update(field.undoText, write, key);
+        m_form.session().update(undoTextAt(key), write, key);
     });
     connect(edit, &QLineEdit::editingFinished, this, [this, field] {
         if (field.finish)
-            m_form.session().update(field.undoText, field.finish, m_form.keyOf(field.where));
+            m_form.session().update(undoTextAt(field.where), field.finish,
+                                    m_form.keyOf(field.where));
         m_form.session().endMerge();
         m_form.showIssues();
     });
     return edit;
 }
 
-QSpinBox *FormRow::addNumber(const NumberField &field)
+QSpinBox *FormRow::addNumber(const QString &where, const QString &name)
 {
     auto *box = new QSpinBox;
-    box->setObjectName(field.name);
-    box->setRange(field.minimum, field.maximum);
+    box->setRange(settingAt(where)->minimum, settingAt(where)->maximum);
     box->setGroupSeparatorShown(false);
-    setHelp(*box, field.help);
-    addLabelled(field.label, box);
-    bind(field.where, box, field.width, [this, box, where = field.where](const ClusterPlan &plan) {
+    addSetting(where, name, box);
+    bind(where, box, kPortWidth, [this, box, where](const ClusterPlan &plan) {
         const QSignalBlocker blocker(box);
-        const int value = *valueAt<int>(plan, m_form.keyOf(where));
+        const int value = valueOf(plan, where).toInt();
         // What the plan says is shown as it is, even where the field would not accept it.
         box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
         box->setValue(value);
     });
-    connect(box, &QSpinBox::valueChanged, this, [this, field](int value) {
-        const QString key = m_form.keyOf(field.where);
+    connect(box, &QSpinBox::valueChanged, this, [this, where](int value) {
+        const QString key = m_form.keyOf(where);
         m_form.session().update(
-            field.undoText, [&](ClusterPlan &plan) { *valueAt<int>(plan, key) = value; }, key);
+            undoTextAt(key), [&](ClusterPlan &plan) { setValueAt(plan, key, value); }, key);
     });
     connect(box, &QSpinBox::editingFinished, this, [this] {
         m_form.session().endMerge();
@@ -124,18 +131,16 @@ QSpinBox *FormRow::addNumber(const NumberField &field)
     return box;
 }
 
-QCheckBox *FormRow::addCheck(const CheckField &field)
+QCheckBox *FormRow::addCheck(const QString &where, const QString &name)
 {
-    auto *box = new QCheckBox(field.label);
-    box->setObjectName(field.name);
-    setHelp(*box, field.help);
-    addLabelled({}, box);
-    bind(field.where, box, kToEdge, [box, where = field.where](const ClusterPlan &plan) {
-        box->setChecked(*valueAt<bool>(plan, where));
+    auto *box = new QCheckBox(labelAt(where));
+    addSetting(where, name, box);
+    bind(where, box, kToEdge, [this, box, where](const ClusterPlan &plan) {
+        box->setChecked(valueOf(plan, where).toBool());
     });
-    connect(box, &QCheckBox::clicked, this, [this, field](bool on) {
-        m_form.session().update(field.undoText,
-                                [&](ClusterPlan &plan) { *valueAt<bool>(plan, field.where) = on; });
+    connect(box, &QCheckBox::clicked, this, [this, where](bool on) {
+        m_form.session().update(undoTextAt(where),
+                                [&](ClusterPlan &plan) { setValueAt(plan, where, on); });
         m_form.showIssues();
     });
     return box;
@@ -144,9 +149,7 @@ QCheckBox *FormRow::addCheck(const CheckField &field)
 QComboBox *FormRow::addChoice(const ChoiceField &field)
 {
     auto *box = new QComboBox;
-    box->setObjectName(field.name);
-    setHelp(*box, field.help);
-    addLabelled(field.label, box);
+    addSetting(field.where, field.name, box);
     bind(field.where, box, field.width, [box, field](const ClusterPlan &plan) {
         const QStringList choices = field.choices(plan);
         QStringList shown;
@@ -159,7 +162,7 @@ QComboBox *FormRow::addChoice(const ChoiceField &field)
         box->setCurrentIndex(field.read(plan));
     });
     connect(box, &QComboBox::activated, this, [this, field](int index) {
-        m_form.session().update(field.undoText,
+        m_form.session().update(undoTextAt(field.where),
                                 [&](ClusterPlan &plan) { field.write(plan, index); });
         m_form.showIssues();
     });
@@ -248,6 +251,18 @@ void FormRow::changeEvent(QEvent *event)
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         applyGrid();
+}
+
+void FormRow::addSetting(const QString &where, const QString &name, QWidget *field)
+{
+    field->setObjectName(name);
+    setHelp(*field, Text::tr(settingAt(where)->help));
+    addLabelled(qobject_cast<QCheckBox *>(field) == nullptr ? labelAt(where) : QString(), field);
+}
+
+QVariant FormRow::valueOf(const ClusterPlan &plan, const QString &where) const
+{
+    return valueAt(plan, m_form.keyOf(where)).value_or(PlanValue()).value;
 }
 
 void FormRow::addLabelled(const QString &label, QWidget *field)

@@ -32,13 +32,13 @@ inline constexpr qreal kNameWidth = 36;
 inline constexpr qreal kHostWidth = 45;
 inline constexpr qreal kToEdge = 0; ///< paths and URLs go to the right edge
 
-/// A line of text, bound to the value of a key of the plan.
+// Fields are bound to the value of a key of the plan. Label, help and range are those of its
+// setting: model/plan/settings.cpp.
+
+/// A line of text.
 struct LineField {
-    QString label;     ///< "Cluster &domain"; the buddy is set
-    QString name;      ///< objectName, "clusterDomainEdit"
-    QString where;     ///< key of the plan file, "cluster/domain"
-    QString undoText;  ///< "change of the cluster domain"
-    QString help = {}; ///< what it is, where it goes, what breaks if it is wrong
+    QString where; ///< "cluster/domain"
+    QString name;  ///< objectName, "clusterDomainEdit"
     qreal width = kNameWidth;
     QString placeholder = {};
     /// In place of the value at `where`, for a text that stands for more than that.
@@ -47,34 +47,10 @@ struct LineField {
     std::function<void(ClusterPlan &)> finish = {}; ///< once the field is left
 };
 
-/// A number in a spin box, bound in the same way.
-struct NumberField {
-    QString label;
-    QString name;
-    QString where;
-    QString undoText;
-    QString help = {};
-    int minimum = 0;
-    int maximum = 65535;
-    qreal width = kPortWidth;
-};
-
-/// A check box, bound in the same way.
-struct CheckField {
-    QString label;
-    QString name;
-    QString where;
-    QString undoText;
-    QString help = {};
-};
-
-/// A choice of a few values, bound to the plan by position.
+/// A choice of a few values, by position.
 struct ChoiceField {
-    QString label;
-    QString name;
     QString where;
-    QString undoText;
-    QString help = {};
+    QString name;
     qreal width = kNameWidth;
     std::function<QStringList(const ClusterPlan &)> choices; ///< made again on each load
     std::function<int(const ClusterPlan &)> read;
@@ -89,8 +65,8 @@ public:
     explicit FormRow(Form &form);
 
     QLineEdit *addLine(const LineField &field);
-    QSpinBox *addNumber(const NumberField &field);
-    QCheckBox *addCheck(const CheckField &field);
+    QSpinBox *addNumber(const QString &where, const QString &name);
+    QCheckBox *addCheck(const QString &where, const QString &name);
     QComboBox *addChoice(const ChoiceField &field);
     /// Any widget as the field of a key; with an empty label below the fields of other rows.
     /// `width` as in LineField; `load` (may be empty) shows the plan in it.
@@ -133,6 +109,9 @@ private:
         std::function<void(const ClusterPlan &)> load;
     };
 
+    /// Adds the field of a setting, with its label and help.
+    void addSetting(const QString &where, const QString &name, QWidget *field);
+    QVariant valueOf(const ClusterPlan &plan, const QString &where) const;
     void addLabelled(const QString &label, QWidget *field);
     Binding &bind(const QString &where, QWidget *field, qreal width,
                   const std::function<void(const ClusterPlan &)> &load);

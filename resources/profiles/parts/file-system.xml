@@ -16,8 +16,8 @@
     </jndiConfig>
     <definition type="HDFS">
         <configuration>
-            <property><name>fs.default.name</name><value>${hdfs.url}</value></property>
-            <property><name>dfs.data.dir</name><value>${hdfs.dataDir}</value></property>
+            <property><name>fs.default.name</name><value>${eventStore.hdfs}</value></property>
+            <property><name>dfs.data.dir</name><value>${eventStore.dfsDataDir}</value></property>
             <property><name>fs.hdfs.impl</name><value>org.apache.hadoop.hdfs.DistributedFileSystem</value></property>
             <property><name>fs.file.impl</name><value>org.apache.hadoop.fs.LocalFileSystem</value></property>
         </configuration>
@@ -26,9 +26,9 @@
 ]]>
         </ensure>
         <uncomment id="hdfsFs.url" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB_HDFS']/definition/configuration/property[name='fs.default.name']/value"
-                   value="${hdfs.url}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"/>
+                   value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"/>
         <uncomment id="hdfsFs.dataDir" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB_HDFS']/definition/configuration/property[name='dfs.data.dir']/value"
-                   value="${hdfs.dataDir}" when="eventStore.isHBase fileSystem.isOpen hdfs.hasDataDir" why="The data folder"/>
+                   value="${eventStore.dfsDataDir}" when="eventStore.isHBase fileSystem.isOpen eventStore.dfsDataDir" why="The data folder"/>
         <set id="fileSystemDb.url" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/url"
              value="${eventStore.url}" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The index data is in a database"/>
         <set id="fileSystemDb.user" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/username"

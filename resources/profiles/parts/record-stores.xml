@@ -38,9 +38,9 @@
     </jndiConfig>
     <definition type="HBASE">
         <configuration>
-            <property><name>hbase.master</name><value>${hbase.master}</value></property>
-            <property><name>hbase.zookeeper.quorum</name><value>${hbase.quorum}</value></property>
-            <property><name>hbase.zookeeper.property.clientPort</name><value>${hbase.clientPort}</value></property>
+            <property><name>hbase.master</name><value>${eventStore.hbaseMaster}</value></property>
+            <property><name>hbase.zookeeper.quorum</name><value>${eventStore.zookeeperQuorum}</value></property>
+            <property><name>hbase.zookeeper.property.clientPort</name><value>${eventStore.zookeeperPort}</value></property>
             <property><name>fs.hdfs.impl</name><value>org.apache.hadoop.hdfs.DistributedFileSystem</value></property>
             <property><name>fs.file.impl</name><value>org.apache.hadoop.fs.LocalFileSystem</value></property>
         </configuration>
@@ -49,13 +49,13 @@
 ]]>
         </ensure>
         <uncomment id="hbaseDb.master" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.master']/value"
-                   value="${hbase.master}" when="eventStore.isHBase hbase.hasMaster" why="The HBase master"/>
+                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master"/>
         <uncomment id="hbaseDb.quorum" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.quorum']/value"
-                   value="${hbase.quorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"/>
+                   value="${eventStore.zookeeperQuorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"/>
         <uncomment id="hbaseDb.clientPort" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.property.clientPort']/value"
-                   value="${hbase.clientPort}" default="2181" when="eventStore.isHBase" why="The port of the ZooKeeper quorum"/>
+                   value="${eventStore.zookeeperPort}" default="2181" when="eventStore.isHBase" why="The port of the ZooKeeper quorum"/>
         <uncomment id="hbaseDb.znodeParent" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='zookeeper.znode.parent']/value"
-                   value="${hbase.znodeParent}" default="/hbase" when="eventStore.isHBase" why="HBase's znode in ZooKeeper"/>
+                   value="${eventStore.znodeParent}" default="/hbase" when="eventStore.isHBase" why="HBase's znode in ZooKeeper"/>
     </file>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml">
         <set id="store.events.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"

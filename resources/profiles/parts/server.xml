@@ -13,17 +13,17 @@
              why="Every node checks out the artifacts"/>
         <uncomment id="sync.type" at="/Server/DeploymentSynchronizer/RepositoryType" value="svn" when="sync.isSvn"
              why="Artifacts are in Subversion"/>
-        <uncomment id="sync.url" at="/Server/DeploymentSynchronizer/SvnUrl" value="${svn.url}" when="sync.isSvn"
+        <uncomment id="sync.url" at="/Server/DeploymentSynchronizer/SvnUrl" value="${deploymentSync.url}" when="sync.isSvn"
              why="The Subversion repository of the artifacts"/>
-        <uncomment id="sync.user" at="/Server/DeploymentSynchronizer/SvnUser" value="${svn.user}" when="sync.isSvn"
+        <uncomment id="sync.user" at="/Server/DeploymentSynchronizer/SvnUser" value="${deploymentSync.user}" when="sync.isSvn"
              why="The Subversion user"/>
         <uncomment id="sync.password" at="/Server/DeploymentSynchronizer/SvnPassword" value="${svn.password}" when="sync.isSvn svn.hasPassword"
              secret="true" why="The Subversion password"/>
         <uncomment id="sync.appendTenantId" at="/Server/DeploymentSynchronizer/SvnUrlAppendTenantId"
-             value="${svn.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"/>
-        <uncomment id="server.hostName" at="/Server/HostName" value="${node.hostName}" when="node.hasHostName"
+             value="${deploymentSync.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"/>
+        <uncomment id="server.hostName" at="/Server/HostName" value="${node.hostName}" when="node.hostName"
                    why="Host name for users and clients"/>
-        <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.hasManagementHostName"
+        <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
                    after="/Server/HostName" why="Host name of the management console"/>
     </file>
 </part>

@@ -1,7 +1,7 @@
 <!-- EI 6.0.0 to 6.1.1 take the folders below the symbolic link from these options, and from nothing else. The link
      itself stays unresolved in them: "link/.." is the parent of its target (facts: spark, link options). -->
 <part>
-    <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.hasSymbolicLink" optional="true">
+    <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <java-option id="launcher.link.configuration" at="-Dcarbon.das.symlink.config.dir.path" value="${spark.symbolicLink}/conf"
                      why="Configuration, through the symbolic link"/>
         <java-option id="launcher.link.externalLibraries" at="-Dcarbon.das.symlink.external.lib.dir.path" value="${spark.symbolicLink}/../../lib"

@@ -2,7 +2,7 @@
      in load-spark-env-vars.sh, but the launcher sets all six again after that file, so they are changed here and that file
      stays as it is (facts: spark, link options). -->
 <part>
-    <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.hasSymbolicLink" optional="true">
+    <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <set id="launcher.link.configuration" at="export CARBON_CONFIG_DIR_PATH" value="${spark.symbolicLink}/conf"
              why="Configuration, through the symbolic link. The launcher overrides load-spark-env-vars.sh"/>
         <set id="launcher.link.libraries" at="export CARBON_INTERNAL_LIB_DIR_PATH" value="${spark.symbolicLink}/../lib"

@@ -1,11 +1,11 @@
 <!-- Read only by nodes that run the analytics engine (facts: spark, settings). -->
 <part>
     <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark">
-        <set id="spark.master" at="carbon.spark.master" value="${spark.master}"
+        <set id="spark.master" at="carbon.spark.master" value="${spark.effectiveMaster}"
              why="The analyzers create their own Spark cluster"/>
         <set id="spark.masterCount" at="carbon.spark.master.count" value="${spark.masterCount}" default="2"
              why="Spark starts when this many masters are running"/>
         <uncomment id="spark.symbolicLink" at="carbon.das.symbolic.link" value="${spark.symbolicLink}"
-                   when="spark.hasSymbolicLink" why="Same path to the installation folder on every node"/>
+                   when="spark.symbolicLink" why="Same path to the installation folder on every node"/>
     </file>
 </part>
