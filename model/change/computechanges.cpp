@@ -82,7 +82,7 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
             const QString path = copy.to + u'/' + item[u"fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(item[u"path"_s]);
             if (!bytes)
-                return tl::unexpected(bytes.error());
+                return failAt(item[u"where"_s], bytes.error());
             const Result<std::optional<PackFile>> present = pack.read(path);
             if (!present)
                 return tl::unexpected(present.error());
@@ -132,10 +132,11 @@ Result<> checkAccounts(const Facts &facts, const HomeNames &names)
             !facts.flags.value(purpose + u".hasPassword"_s) &&
             (source.user != facts.texts.value(purpose + u".user"_s) ||
              !isSameServer(source.url, facts.texts.value(purpose + u".url"_s))))
-            return fail(
-                Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
-                         "use --secrets FILE")
-                    .arg(databasePasswordName(purpose), facts.texts.value(purpose + u".user"_s)));
+            return failAt(
+                passwordKey(databasePasswordName(purpose)),
+                {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
+                          "use --secrets FILE")
+                     .arg(databasePasswordName(purpose), facts.texts.value(purpose + u".user"_s))});
     }
     return {};
 }
@@ -167,7 +168,7 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
         if (const Result<> valid = checkPassword(password, name); !valid)
-            return tl::unexpected(valid.error());
+            return failAt(passwordKey(name), valid.error());
     }
     if (!node.like.isEmpty() && editedFiles(m_pack, m_profile).isEmpty())
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);

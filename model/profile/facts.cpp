@@ -210,11 +210,13 @@ struct ListFact {
     Items (*items)(const Source &from);
 };
 
-Items filesToCopy(const QStringList &paths)
+/// `where`: the key of the plan that names them.
+Items filesToCopy(const QStringList &paths, const QString &where)
 {
     Items items;
     for (const QString &path : paths)
-        items.append({{u"path"_s, path}, {u"fileName"_s, QFileInfo(path).fileName()}});
+        items.append(
+            {{u"path"_s, path}, {u"fileName"_s, QFileInfo(path).fileName()}, {u"where"_s, where}});
     return items;
 }
 
@@ -228,7 +230,7 @@ Items syncJars(const Source &from, bool bundles)
         if (QFileInfo(path).fileName().startsWith(u"svnkit"_s, Qt::CaseInsensitive) == bundles)
             paths.append(path);
     }
-    return filesToCopy(paths);
+    return filesToCopy(paths, u"deploymentSync/clientJars"_s);
 }
 
 /// The well-known members as a node lists them: a pair names both, others leave themselves out.
@@ -264,7 +266,7 @@ const QList<ListFact> &listFacts()
                  if (!connection.driverJar.isEmpty() && !jars.contains(connection.driverJar))
                      jars.append(connection.driverJar);
              }
-             return filesToCopy(jars);
+             return filesToCopy(jars, connectionKey("driverJar"_L1));
          }},
         {"eventProcessor.modesBeforeHa"_L1,
          {u"name"_s},

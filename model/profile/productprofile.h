@@ -27,7 +27,7 @@ struct FileTemplate {
 /// Files from the administrator's machine that go into each home.
 struct CopyTemplate {
     QString id;
-    QString forEach; ///< list fact with items {path, fileName}
+    QString forEach; ///< list fact with items {path, fileName, where}
     QString to;      ///< folder below the home
     QString why;
     int line = 0; ///< of the profile

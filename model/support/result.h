@@ -10,9 +10,10 @@ namespace das {
 
 /// Why something failed, in words for a user.
 struct Error {
-    QString message;   ///< one sentence: what failed, and what to try
-    QString file = {}; ///< empty if none
-    int line = 0;      ///< counted from 1; 0 if none
+    QString message;    ///< one sentence: what failed, and what to try
+    QString file = {};  ///< empty if none
+    int line = 0;       ///< counted from 1; 0 if none
+    QString where = {}; ///< key of the plan whose value mends it, as in Issue; empty if none
 
     /// "FILE:LINE: message", without the parts that are empty.
     QString text() const;
@@ -26,5 +27,12 @@ using Result = tl::expected<T, Error>;
 
 /// What a function that returns a Result returns on failure.
 tl::unexpected<Error> fail(QString message, QString file = {}, int line = 0);
+
+/// The same, where the value at that key of the plan is to blame.
+inline tl::unexpected<Error> failAt(QString where, Error error)
+{
+    error.where = std::move(where);
+    return tl::unexpected(std::move(error));
+}
 
 } // namespace das

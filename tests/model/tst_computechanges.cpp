@@ -248,6 +248,20 @@ private slots:
                       u"mysql.password contains a line break or another unsupported character"_s);
     }
 
+    void errors_carry_the_key_that_mends_them()
+    {
+        ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
+        const auto whereOf = [&plan](const Secrets &secrets) {
+            const Result<NodeChanges> changes =
+                changesOf(plan, u"receiver1"_s, *samplePack(), secrets);
+            return changes ? u"no error"_s : changes.error().where;
+        };
+        QCOMPARE(whereOf({{kDatabasePasswordName, u"${a}"_s}}), u"connections/*/password"_s);
+        QCOMPARE(whereOf({{kSvnPasswordName, u"${a}"_s}}), u"svn/password"_s);
+        plan.deploymentSync.clientJars = {u"/nowhere/svnkit.jar"_s};
+        QCOMPARE(whereOf({{kDatabasePasswordName, u"a"_s}}), u"deploymentSync/clientJars"_s);
+    }
+
     void host_with_a_zone_keeps_its_port()
     {
         DatabaseConnection mysql;

@@ -6,6 +6,19 @@
 
 namespace das {
 
+namespace {
+
+/// The page on which the value of that key is entered; Start has the product pack.
+QString stepOf(const QString &where)
+{
+    if (isUnder(where, {u"connections"_s, u"databases"_s}))
+        return u"databases"_s;
+    return isUnder(where, {u"deploymentSync"_s, u"svn"_s}) ? u"deployment-synchronizer"_s
+                                                           : u"start"_s;
+}
+
+} // namespace
+
 PlannedChanges &PlannedChanges::of(PlanSession &session)
 {
     auto *found = session.findChild<PlannedChanges *>({}, Qt::FindDirectChildrenOnly);
@@ -80,7 +93,7 @@ void PlannedChanges::finish()
         return;
     const Result<ClusterPreview> result = m_watcher.result();
     if (!result)
-        return setNotPossible(result.error(), stepOf(result.error()));
+        return setNotPossible(result.error(), stepOf(result.error().where));
     m_preview = *result;
     m_state = State::Ready;
     emit changed();
@@ -92,20 +105,6 @@ void PlannedChanges::setNotPossible(const Error &error, const QString &stepToFix
     m_stepToFix = stepToFix;
     m_state = State::NotPossible;
     emit changed();
-}
-
-QString PlannedChanges::stepOf(const Error &error) const
-{
-    const ClusterWork input = workOf(m_session);
-    const auto isAbout = [&error](const QString &name) { return error.message.startsWith(name); };
-    const QStringList passwords = QStringList{kDatabasePasswordName} + furtherSecrets(input.plan);
-    if (std::ranges::any_of(passwords, isAbout) ||
-        (!error.file.isEmpty() && error.file == input.plan.connection().driverJar))
-        return u"databases"_s;
-    if (error.message.startsWith("svn."_L1) ||
-        input.plan.deploymentSync.clientJars.contains(error.file))
-        return u"deployment-synchronizer"_s;
-    return u"start"_s;
 }
 
 } // namespace das

@@ -46,7 +46,6 @@ private:
     void outdate();
     void finish();
     void setNotPossible(const Error &error, const QString &stepToFix);
-    QString stepOf(const Error &error) const;
 
     PlanSession &m_session;
     QFutureWatcher<Result<ClusterPreview>> m_watcher; ///< of the newest computation only
