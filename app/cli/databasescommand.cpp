@@ -3,6 +3,7 @@
 #include "export/databasescript.h"
 #include "export/databasesql.h"
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "probe/preparedatabases.h"
 #include "probe/proberunner.h"
 #include "support/text.h"
@@ -24,10 +25,12 @@ QStringList passwordsToCreate(const ClusterPlan &plan, const Services &services)
 void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
                     const Services &services, const CommandContext &context)
 {
-    for (const DatabaseConnection &connection : plan.connections) {
-        if (!services.makesDatabases(*connection.type))
+    for (const DatabaseServer &server : databaseServers(plan)) {
+        const DatabaseConnection &connection = server.plan.connection();
+        if (!services.makesDatabases(*connection.type) ||
+            !unsupportedScheme(server.plan, connection).isEmpty())
             continue;
-        for (const PlannedDatabase &database : plannedDatabases(onlyOn(plan, connection)))
+        for (const PlannedDatabase &database : plannedDatabases(server.plan))
             context.print((done.created.contains(database.name) ? u"created  "_s : u"there    "_s) +
                           database.name);
     }

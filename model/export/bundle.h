@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change/nodechanges.h"
+#include "export/connections.h"
 #include "export/filesums.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
@@ -40,6 +41,7 @@ private:
     QByteArray m_hosts;
     QByteArray m_snapshotScript;
     FreePorts m_ports;
+    QList<Connection> m_services = servicesOf(m_profile, m_plan);
     FileSums m_sums;
 };
 

@@ -54,9 +54,10 @@ QList<Connection> dataServers(const ProductProfile &profile, const ClusterPlan &
 QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<Connection> found;
-    for (const DatabaseConnection &connection : plan.connections) {
+    const ClusterPlan all = withServersOfUrls(plan);
+    for (const DatabaseConnection &connection : all.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
-            found.append({host.name, QString::number(host.port), serverTitle(plan, connection)});
+            found.append({host.name, QString::number(host.port), serverTitle(all, connection)});
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);

@@ -209,12 +209,13 @@ QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node, bo
 }
 
 QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
-                       const FreePorts &ports, const NodePlan &node)
+                       const FreePorts &ports, const QList<Connection> &services,
+                       const NodePlan &node)
 {
     QStringList own;
     for (const EffectivePort &port : ports.portsOf(node))
         own.append(u"%1 %2"_s.arg(QString::number(port.number), shellQuoted(port.what)));
-    const QList<Connection> connections = servicesOf(profile, plan) + peersOf(plan, ports, node);
+    const QList<Connection> connections = services + peersOf(plan, ports, node);
     const QString text =
         scriptHead(node) + assignment("analytics_folder"_L1, profile.analyticsFolder()) +
         assignment("address"_L1, node.ip) + callTable("each_port"_L1, "PORT WHAT"_L1, own) +

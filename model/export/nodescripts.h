@@ -1,6 +1,7 @@
 #pragma once
 
 #include "change/nodechanges.h"
+#include "export/connections.h"
 #include "export/filesums.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
@@ -38,6 +39,7 @@ QByteArray serviceScript(const ProductProfile &profile, const NodePlan &node, bo
 
 /// das-setup/check.sh: says on the node itself whether it is ready for the first start.
 QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
-                       const FreePorts &ports, const NodePlan &node);
+                       const FreePorts &ports, const QList<Connection> &services,
+                       const NodePlan &node);
 
 } // namespace das

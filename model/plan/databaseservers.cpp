@@ -9,55 +9,121 @@ namespace das {
 
 namespace {
 
-/// The connection that leads to the server of a URL, which is added where there is none.
-QString connectionTo(const QString &url, const QString &name, const DatabaseConnection &usual,
-                     ClusterPlan &plan)
-{
-    DatabaseConnection server = serverAt(url, usual);
-    server.name = name;
-    const auto known = std::ranges::find_if(
-        plan.connections, [&server](const auto &each) { return isSameServer(each, server); });
-    if (known != plan.connections.end())
-        return known->name;
-    // A connection that only gives its user to URLs is no further server.
-    const auto own = std::ranges::find(plan.connections, usual.name, &DatabaseConnection::name);
-    if (own->host.isEmpty() && own->url.isEmpty()) {
-        server.name = usual.name;
-        *own = server;
-        return usual.name;
+/// A database that has a URL of its own.
+struct OwnUrl {
+    QString purpose;
+    Database database;
+};
+
+/// The plan of withServersOfUrls().
+struct AllServers {
+    ClusterPlan plan;
+    QList<OwnUrl>
+        firsts; ///< for each connection that was added, the database that named its server
+
+    /// The connection that leads to the server of a URL, which is added where there is none.
+    QString connectionTo(const QString &url, QString name, const OwnUrl &named,
+                         const DatabaseConnection &usual)
+    {
+        DatabaseConnection server = serverAt(url, usual);
+        const auto known = std::ranges::find_if(
+            plan.connections, [&server](const auto &each) { return isSameServer(each, server); });
+        if (known != plan.connections.end())
+            return known->name;
+        // A connection that only gives its user to URLs is no further server.
+        const auto own = std::ranges::find(plan.connections, usual.name, &DatabaseConnection::name);
+        if (own->host.isEmpty() && own->url.isEmpty())
+            return (*own = server).name;
+        while (std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
+               plan.connections.end())
+            name += "-url"_L1;
+        server.name = name;
+        plan.connections.append(server);
+        firsts.append(named);
+        return name;
     }
-    plan.connections.append(server);
-    return name;
+};
+
+/// The database that a URL names; `otherwise` where nobody knows.
+QString databaseIn(const QString &url, const QString &otherwise)
+{
+    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
+    const QString name = parts ? parts->database : readWholeUrl(url).value_or(WholeUrl()).database;
+    return name.isEmpty() ? otherwise : name;
+}
+
+AllServers allServers(const ClusterPlan &plan)
+{
+    AllServers all{plan, {}};
+    for (DatabaseConnection &connection : all.plan.connections) {
+        if (!connection.url.isEmpty())
+            connection = serverAt(connection.url, connection);
+    }
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const Database &own = plan.databases.*shared.member;
+        if (own.url.isEmpty() || !shared.counts(plan))
+            continue;
+        const QString url = jdbcUrl(plan, own);
+        Database &database = all.plan.databases.*shared.member;
+        database.user = userOf(plan, own);
+        database.connection =
+            all.connectionTo(url, shared.key, {shared.key, own}, plan.connectionOf(own));
+        database.name = databaseIn(url, own.name);
+        database.url.clear();
+    }
+    const Database &local = plan.databases.local;
+    all.plan.databases.local.url.clear();
+    for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
+        const NodePlan &node = plan.nodes[i];
+        if (node.databaseUrl.isEmpty() && local.url.isEmpty())
+            continue;
+        const QString url = jdbcUrl(plan, node);
+        all.connectionTo(url, u"local-"_s + node.id, {u"local"_s, ownDatabase(plan, node)},
+                         plan.connectionOf(local));
+        all.plan.nodes[i].databaseUrl = url;
+        all.plan.nodes[i].database = databaseIn(url, node.database);
+    }
+    return all;
+}
+
+/// Lets a server that only a URL names be opened as that database is.
+void takeUser(const ClusterPlan &plan, const OwnUrl &named, DatabaseServer &server)
+{
+    const DatabaseConnection &usual = plan.connectionOf(named.database);
+    const QString user = server.plan.connection().user = userOf(plan, named.database);
+    server.secrets = secretsOn(plan, server.secrets, usual);
+    if (const QString own = databasePasswordName(named.purpose); server.secrets.contains(own))
+        server.secrets.insert(kDatabasePasswordName, server.secrets.value(own));
+    else if (user != usual.user)
+        server.secrets.remove(kDatabasePasswordName);
 }
 
 } // namespace
 
 ClusterPlan withServersOfUrls(const ClusterPlan &plan)
 {
-    ClusterPlan all = plan;
-    for (DatabaseConnection &connection : all.connections) {
-        if (!connection.url.isEmpty())
-            connection = serverAt(connection.url, connection);
+    return allServers(plan).plan;
+}
+
+QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
+{
+    auto [all, firsts] = allServers(plan);
+    for (const SharedDatabase &shared : sharedDatabases()) // as the nodes open them
+        (all.databases.*shared.member).url = (plan.databases.*shared.member).url;
+    QList<DatabaseServer> servers;
+    for (qsizetype i = 0; i < all.connections.size(); ++i) {
+        DatabaseConnection connection = all.connections.at(i);
+        if (const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url))
+            connection.urlOptions = parts->options;
+        if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
+            connection.type = plan.connections[i].type;
+        servers.append({onlyOn(all, connection), secrets});
+        if (i < plan.connections.size())
+            servers.last().secrets = secretsOn(plan, secrets, plan.connections[i]);
+        else
+            takeUser(plan, firsts[i - plan.connections.size()], servers.last());
     }
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        Database &database = all.databases.*shared.member;
-        if (database.url.isEmpty() || !shared.counts(plan))
-            continue;
-        const QString url = jdbcUrl(plan, database);
-        const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-        const std::optional<WholeUrl> whole = readWholeUrl(url);
-        const QString name = parts ? parts->database : whole ? whole->database : QString();
-        database.user = userOf(plan, database);
-        database.connection = connectionTo(url, shared.key, plan.connectionOf(database), all);
-        database.name = name.isEmpty() ? database.name : name;
-        database.url.clear();
-    }
-    for (const NodePlan &node : plan.nodes) {
-        if (!node.databaseUrl.isEmpty() && !plan.databases.local.isEmbedded)
-            connectionTo(node.databaseUrl, u"local-"_s + node.id,
-                         plan.connectionOf(plan.databases.local), all);
-    }
-    return all;
+    return servers;
 }
 
 QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection)

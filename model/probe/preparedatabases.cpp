@@ -2,6 +2,7 @@
 
 #include "export/databasescript.h"
 #include "export/databasesql.h"
+#include "plan/databaseservers.h"
 #include "probe/proberunner.h"
 #include "support/text.h"
 
@@ -19,10 +20,11 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
         return tl::unexpected(pack.error());
     const QString folder = work.profile->analyticsFolder();
     TableScripts scripts;
-    for (const DatabaseConnection &connection : work.plan.connections) {
+    for (const DatabaseServer &server : databaseServers(work.plan)) {
         for (const TableSource source : {TableSource::ServerScript, TableSource::MetricsScript}) {
             for (const bool isStrict : {false, true}) {
-                const QString name = tableScript(*connection.type, *work.profile, source, isStrict);
+                const QString name =
+                    tableScript(*server.plan.connection().type, *work.profile, source, isStrict);
                 const Result<std::optional<PackFile>> script =
                     (*pack)->read(folder.isEmpty() ? name : folder + u'/' + name);
                 if (!script)
@@ -40,10 +42,10 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
 QList<ClusterPlan> administeredServers(const ClusterPlan &plan, const Services &services)
 {
     QList<ClusterPlan> servers;
-    for (const DatabaseConnection &connection : plan.connections) {
-        const ClusterPlan server = onlyOn(plan, connection);
-        if (!services.makesDatabases(*connection.type) && !plannedDatabases(server).isEmpty())
-            servers.append(server);
+    for (const DatabaseServer &server : databaseServers(plan)) {
+        if (!services.makesDatabases(*server.plan.connection().type) &&
+            !plannedDatabases(server.plan).isEmpty())
+            servers.append(server.plan);
     }
     return servers;
 }

@@ -1,6 +1,7 @@
 #include "probe/probescope.h"
 
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 
 namespace das {
 
@@ -34,7 +35,8 @@ ProbeScope databaseScope(const ProbeInput &input)
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
-    for (const DatabaseConnection &connection : input.plan.connections)
+    const ClusterPlan all = withServersOfUrls(input.plan);
+    for (const DatabaseConnection &connection : all.connections)
         scope.addresses.insert(addressesIn({connection.host}, input.plan));
     return scope;
 }
@@ -69,7 +71,7 @@ ProbeScope svnScope(const ProbeInput &input)
 ProbeScope hostsScope(const ProbeInput &input)
 {
     ProbeScope scope;
-    scope.plan.connections = input.plan.connections;
+    scope.plan.connections = withServersOfUrls(input.plan).connections;
     for (DatabaseConnection &connection : scope.plan.connections) {
         connection.user.clear();
         connection.urlOptions.clear();

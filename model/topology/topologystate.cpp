@@ -1,4 +1,5 @@
 #include "topology/topologystate.h"
+#include "plan/databaseservers.h"
 
 #include <QSet>
 
@@ -61,8 +62,9 @@ Mark markOf(Severity severity)
 
 QString databaseBox(const ClusterPlan &plan, const QString &connection)
 {
-    const auto found = std::ranges::find(plan.connections, connection, &DatabaseConnection::name);
-    const bool isFurther = found != plan.connections.begin() && found != plan.connections.end();
+    const QList<DatabaseConnection> all = withServersOfUrls(plan).connections;
+    const auto found = std::ranges::find(all, connection, &DatabaseConnection::name);
+    const bool isFurther = found != all.begin() && found != all.end();
     return isFurther ? u"service:database-"_s + connection : QString(kDatabaseBox);
 }
 
@@ -95,7 +97,8 @@ QStringList nodeBoxIds(const ClusterPlan &plan)
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
 {
     TopologyState state;
-    for (const DatabaseConnection &connection : plan.connections)
+    const ClusterPlan all = withServersOfUrls(plan);
+    for (const DatabaseConnection &connection : all.connections)
         state.elements[databaseBox(plan, connection.name)].mark = Mark::Untested;
     for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})
         state.elements[service].mark = Mark::Untested;

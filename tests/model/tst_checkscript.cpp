@@ -76,6 +76,16 @@ private slots:
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m->plan.nodes[1].port)));
     }
 
+    void server_of_a_url_is_tried_data() { shells(); }
+    void server_of_a_url_is_tried()
+    {
+        const int port = freePort();
+        m->plan.databases.metrics.url = u"jdbc:postgresql://127.0.0.1:%1/metrics"_s.arg(port);
+        const ScriptRun run = check();
+        QVERIFY2(run.output.contains(u"failed   127.0.0.1:%1 refuses (PostgreSQL)"_s.arg(port)),
+                 qPrintable(run.output));
+    }
+
     void what_is_missing_is_named_data() { shells(); }
     void what_is_missing_is_named()
     {

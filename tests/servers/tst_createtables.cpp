@@ -1,4 +1,5 @@
 #include "export/databasesql.h"
+#include "plan/databaseservers.h"
 #include "plan/sampleplan.h"
 #include "probe/databases/preparation.h"
 #include "probe/sql/sqlchild.h"
@@ -120,6 +121,50 @@ private slots:
         const Result<QStringList> again = createMissingTables(input, scripts);
         QVERIFY_OK(again);
         QCOMPARE(*again, QStringList());
+    }
+
+    void database_is_created_on_the_server_of_its_url()
+    {
+        test::MariaDbServer other;
+        QVERIFY2(other.start(), other.output().constData());
+        QVERIFY(other.execute({u"CREATE USER 'metering'@'127.0.0.1' IDENTIFIED BY 'own'"_s,
+                               u"GRANT ALL PRIVILEGES ON *.* TO 'metering'@'127.0.0.1'"_s}));
+        ProbeInput input = inputFor(u"wso2das-3.1.0"_s);
+        other.use(input.plan, u"metering"_s);
+        input.plan.databases.metrics = {.user = u"metering"_s,
+                                        .url = jdbcUrl(input.plan.connection(), u"elsewhere"_s)};
+        m_mysql.use(input.plan, u"das"_s);
+        // The password of the first server is not sent to another one.
+        QVERIFY(!databaseServers(input.plan, input.secrets)
+                     .last()
+                     .secrets.contains(kDatabasePasswordName));
+        input.secrets.insert(databasePasswordName(u"metrics"_s), u"own"_s);
+        QVERIFY_OK(createMissingDatabases(input));
+        const QString query = u"SHOW DATABASES LIKE 'elsewhere'"_s;
+        QCOMPARE(other.rows(query).size(), 1);
+        QCOMPARE(m_mysql.rows(query).size(), 0);
+    }
+
+    void each_url_has_its_server_and_its_password()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        DatabaseConnection &further =
+            plan.connections.emplaceBack(DatabaseConnection(plan.connection()));
+        further.name = plan.databases.metrics.connection = u"users"_s; // as a purpose is called
+        further.host = u"further"_s;
+        plan.databases.users.url = u"jdbc:mysql://own/um"_s;
+        plan.databases.local.url = u"jdbc:mysql://local/{database}"_s;
+        plan.nodes[1].databaseUrl = u"jdbc:mysql://local/other"_s;
+        QStringList lines;
+        for (const auto &[on, secrets] :
+             databaseServers(plan, {{kDatabasePasswordName, u"1"_s},
+                                    {u"connections.users.password"_s, u"2"_s}})) {
+            lines.append(on.connection().host + u' ' + secrets.value(kDatabasePasswordName));
+            for (const PlannedDatabase &database : plannedDatabases(on))
+                lines.last() += u' ' + database.name;
+        }
+        QCOMPARE(lines.mid(1), (QStringList{u"further 2 metrics"_s, u"own 1 um"_s,
+                                            u"local 1 %1 other"_s.arg(plan.nodes[0].database)}));
     }
 
     void script_that_fails_on_mysql_leaves_no_table()

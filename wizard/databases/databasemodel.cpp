@@ -1,6 +1,7 @@
 #include "databases/databasemodel.h"
 
 #include "databases/databaseedits.h"
+#include "plan/databaseservers.h"
 #include "session/plansession.h"
 #include "support/text.h"
 #include "widgets/celldelegate.h"
@@ -193,8 +194,10 @@ DatabaseRow DatabaseModel::sharedRow(const SharedDatabase &shared) const
     row.password = m_session.secrets().contains(databasePasswordName(shared.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    row.state =
-        databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}), connection, {name});
+    const ClusterPlan all = withServersOfUrls(plan); // as it is tested
+    const Database &tested = all.databases.*shared.member;
+    row.state = databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
+                              all.connectionOf(tested), {nameOf(all, tested)});
     return row;
 }
 

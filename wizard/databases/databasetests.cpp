@@ -2,6 +2,7 @@
 
 #include "connections/connectionrows.h"
 #include "databases/databaseedits.h"
+#include "plan/databaseservers.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -118,11 +119,12 @@ QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const Clus
 {
     if (tests.size() == 1)
         return rowsOfChecks({loudPart(tests.first())});
+    const ClusterPlan all = withServersOfUrls(plan);
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);
         for (ConnectionRow row : rowsOfTargets({loudPart(test)}, tests.size())) {
-            row.title = connectionTitle(connectionNamed(plan, name));
+            row.title = connectionTitle(connectionNamed(all, name));
             rows.append(row);
         }
     }

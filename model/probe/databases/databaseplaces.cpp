@@ -1,17 +1,21 @@
 #include "probe/databases/databaseplaces.h"
 
+#include "plan/databaseservers.h"
 #include "validate/ruletools.h"
 
 namespace das {
 
-QList<ProbeInput> inputsByServer(const ProbeInput &input)
+QList<ProbeInput> inputsByServer(const ProbeInput &input, HostsAsked asked)
 {
     QList<ProbeInput> inputs;
-    for (const DatabaseConnection &connection : input.plan.connections) {
+    for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
+        if (!unsupportedScheme(plan, plan.connection()).isEmpty())
+            continue;
         ProbeInput part = input;
-        part.plan = onlyOn(input.plan, connection);
-        part.secrets = secretsOn(input.plan, input.secrets, connection);
-        for (const DatabaseHost &host : hostsOf(connection)) {
+        part.plan = plan;
+        part.secrets = secrets;
+        const QList<DatabaseHost> hosts = hostsOf(plan.connection());
+        for (const DatabaseHost &host : asked == HostsAsked::All ? hosts : hosts.first(1)) {
             part.plan.connection().host = host.name;
             part.plan.connection().port = host.port;
             inputs.append(part);

@@ -5,8 +5,11 @@
 
 namespace das {
 
+/// Of a server that has several for fail-over.
+enum class HostsAsked : quint8 { All, First };
+
 /// What is asked of each server, as if the plan had no other.
-QList<ProbeInput> inputsByServer(const ProbeInput &input);
+QList<ProbeInput> inputsByServer(const ProbeInput &input, HostsAsked asked);
 
 /// The password of the account of such an input.
 QString passwordOf(const ProbeInput &input);

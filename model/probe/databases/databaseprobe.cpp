@@ -36,7 +36,7 @@ void testOracle(ProbeRun &run, const ProbeInput &input)
 QList<ProbeTask> databaseTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    for (const ProbeInput &part : inputsByServer(input)) {
+    for (const ProbeInput &part : inputsByServer(input, HostsAsked::All)) {
         const DatabaseConnection &server = part.plan.connection();
         if (server.host.isEmpty() || !isPort(server.port))
             continue;

@@ -12,15 +12,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// What lies on a connection, as its first host is asked.
-ProbeInput inputOn(const DatabaseConnection &connection, const ProbeInput &input)
-{
-    ProbeInput part = input;
-    part.plan = onlyOn(input.plan, connection);
-    part.secrets = secretsOn(input.plan, input.secrets, connection);
-    return inputsByServer(part).first();
-}
-
 /// Creates those of one server.
 Result<> createOnServer(const ProbeInput &input, std::chrono::milliseconds budget,
                         const std::function<bool()> &isCancelled, QStringList &created)
@@ -92,11 +83,10 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            const std::function<bool()> &isCancelled)
 {
     QStringList created;
-    for (const DatabaseConnection &connection : input.plan.connections) {
-        if (clientOf(*connection.type).create == nullptr)
+    for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {
+        if (clientOf(*server.plan.connection().type).create == nullptr)
             continue;
-        const Result<> done =
-            createOnServer(inputOn(connection, input), budget, isCancelled, created);
+        const Result<> done = createOnServer(server, budget, isCancelled, created);
         if (!done) {
             Error error = done.error();
             if (!created.isEmpty())
@@ -112,11 +102,10 @@ Result<QStringList> createMissingTables(const ProbeInput &input, const TableScri
                                         const std::function<bool()> &isCancelled)
 {
     QStringList filled;
-    for (const DatabaseConnection &connection : input.plan.connections) {
-        if (clientOf(*connection.type).fill == nullptr)
+    for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {
+        if (clientOf(*server.plan.connection().type).fill == nullptr)
             continue;
-        const Result<> done =
-            fillOnServer(inputOn(connection, input), scripts, isCancelled, filled);
+        const Result<> done = fillOnServer(server, scripts, isCancelled, filled);
         if (!done)
             return tl::unexpected(done.error());
     }

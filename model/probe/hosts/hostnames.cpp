@@ -1,6 +1,7 @@
 #include "probe/hosts/hostnames.h"
 
 #include "plan/databases.h"
+#include "plan/databaseservers.h"
 #include "support/text.h"
 
 #include <QHostAddress>
@@ -71,7 +72,8 @@ QList<PlanName> namesOfPlan(const ClusterPlan &plan)
     }
     for (qsizetype i = 0; i < plan.hosts.size(); ++i)
         add(plan.hosts[i].name, u"hosts/%1/name"_s.arg(i));
-    for (const DatabaseConnection &connection : plan.connections) {
+    const ClusterPlan all = withServersOfUrls(plan);
+    for (const DatabaseConnection &connection : all.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
             add(host.name, connectionKey(connection, "host"_L1));
     }
