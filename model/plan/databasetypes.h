@@ -133,6 +133,9 @@ std::optional<WholeUrl> readWholeUrl(const QString &url);
 
 /// `url` without the password of its user part, and without options that give one.
 QString withoutUrlPassword(const QString &url);
+/// `url` with the passwords of keystores that an earlier one of its kind has, which no plan holds.
+/// One without parameters names no keystore.
+QString withKeystorePasswords(QString url, const QString &earlier);
 /// Whether "key=value" of a URL gives a password.
 bool isPasswordOption(const QString &option);
 /// `name` as a statement takes it, whatever it holds.

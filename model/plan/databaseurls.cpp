@@ -273,6 +273,18 @@ QString withoutUrlPassword(const QString &url)
     return option.match(plain).hasMatch() ? QString(plain).remove(option).remove(left) : plain;
 }
 
+QString withKeystorePasswords(QString url, const QString &earlier)
+{
+    static const QRegularExpression option(u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
+    if (!parts || parts->options.isEmpty() || parts->type != databaseTypeOf(earlier))
+        return url;
+    for (const QRegularExpressionMatch &match : option.globalMatch(earlier))
+        url += (url.contains(u'?') ? u'&' : u';') + match.captured();
+    return url;
+}
+
 bool isPasswordOption(const QString &option)
 {
     return option.section(u'=', 0, 0).contains("password"_L1, Qt::CaseInsensitive);

@@ -57,7 +57,7 @@ QString urlFor(const Opened &opened, const SourceName &source)
     const std::optional<DatabaseUrl> present = readJdbcUrl(source.url);
     const bool isSame = present ? !present->heldPassword && isSameUrl(source.url, opened.url)
                                 : withoutUrlPassword(source.url) == opened.url;
-    return isSame ? source.url : opened.url;
+    return isSame ? source.url : withKeystorePasswords(opened.url, source.url);
 }
 
 /// Nothing where the pack signs in with it already, and where nobody gave it; but a new account of

@@ -289,6 +289,20 @@ private slots:
         QCOMPARE(planToJson(m_plan), planToJson(ofHomes));
     }
 
+    void a_url_that_moves_keeps_the_password_of_its_truststore()
+    {
+        setUpByHand();
+        const QString file = home(u"indexer1"_s) + kConf + u"datasources/metrics-datasources.xml"_s;
+        const QByteArray option = "&amp;trustCertificateKeyStorePassword=Trust-Me</url>";
+        put(file, readFile(file).value().replace("</url>", option));
+        import();
+        m_plan.connection().host = u"192.0.2.77"_s;
+        bundle(u"indexer1"_s);
+        QCOMPARE(applyBundle(u"indexer1"_s).exitCode, 0);
+        const QByteArray now = readFile(file).value();
+        QVERIFY2(now.contains("//192.0.2.77:") && now.contains(option), now.constData());
+    }
+
     void a_new_password_is_all_that_changes()
     {
         setUpByHand();
