@@ -60,7 +60,8 @@ QString noteOnMissing(const FileEdits &file, bool startLineDoesIt)
             .arg(file.path);
     QStringList lines;
     for (const EditOp &op : file.ops)
-        lines.append(op.at + u'=' + (op.secret ? kMaskedPassword : op.value));
+        lines.append(op.at + (op.at == kHeapOption ? QString() : u"="_s) +
+                     (op.secret ? kMaskedPassword : op.value));
     return Text::tr("%1 is missing from the product pack; set on the node: %2")
         .arg(file.path, lines.join(u", "_s));
 }

@@ -21,8 +21,11 @@ enum class EditVerb : quint8 {
                ///< that is nowhere is added
     Ensure,    ///< XML: the element at `at` says what the fragment `value` says; inserted if absent
     SetChildren, ///< XML: the element children of `at` are the fragments `items`; added if absent
-    JavaOption,  ///< shell: the java command carries `at`=`value` (at = "-Dname")
+    JavaOption,  ///< shell: the java command carries `at`=`value` (at = "-Dname"), or kHeapOption
 };
+
+/// The option of Java whose value follows without =.
+inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
 
 /// One change to one file. Values are plain: the editor of the kind escapes them.
 struct EditOp {

@@ -2,6 +2,7 @@
 
 #include "document/shellwords.h"
 #include "document/textlines.h"
+#include "plan/clusterplan.h"
 #include "support/text.h"
 
 #include <QRegularExpression>
@@ -195,8 +196,64 @@ TextEdit newOption(const SourceText &source, const JavaCommand &command, const Q
             (indentation.isEmpty() ? u"    "_s : indentation.toString()) + option + u" \\\n"_s};
 }
 
+/// Where the size stands that -Xmx or -Xms gives the server: in the java command or in one of its
+/// variables, the last one (facts: launcher, heap size). Nothing where only the shell can tell it.
+std::optional<TextSpan> heapValue(const SourceText &source, const JavaCommand &command,
+                                  const QString &option)
+{
+    const QString text = source.text().toString();
+    static const QRegularExpression size(u"\\G[0-9]+[kKmMgG]?(?=[\"']?(\\s|;|\\z))"_s);
+    static const QRegularExpression variable(uR"(\$\{?(\w+))"_s);
+    QList<qsizetype> places;
+    for (const ShellWord &word : command.options) {
+        const QString written = text.sliced(word.span.begin, word.span.end - word.span.begin);
+        if (written.contains(option))
+            places = {word.span.begin + written.indexOf(option) + option.size()};
+        const QString name = variable.match(written).captured(1);
+        if (name.isEmpty() || written.startsWith(u'-')) // a part of another option
+            continue;
+        const QRegularExpression given(uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
+                                       QRegularExpression::MultilineOption);
+        QList<qsizetype> ofVariable;
+        for (const QRegularExpressionMatch &match : given.globalMatch(text))
+            ofVariable.append(match.capturedEnd());
+        places = ofVariable.isEmpty() ? places : ofVariable;
+    }
+    const QRegularExpressionMatch value =
+        places.size() == 1 ? size.match(text, places.first()) : QRegularExpressionMatch();
+    return value.hasMatch() ? std::optional(TextSpan{value.capturedStart(), value.capturedEnd()})
+                            : std::nullopt;
+}
+
+QString textAt(const SourceText &source, const std::optional<TextSpan> &span)
+{
+    return span ? source.text().sliced(span->begin, span->end - span->begin).toString() : QString();
+}
+
+/// Where it cannot be changed in its place, one more follows: Java takes the last.
+Result<QList<TextEdit>> planHeapSize(const SourceText &source, const EditOp &op)
+{
+    const Result<JavaCommand> command = findJavaCommand(source);
+    if (!command)
+        return tl::unexpected(command.error());
+    const std::optional<TextSpan> value = heapValue(source, *command, op.at);
+    if (value && textAt(source, value) == op.value)
+        return QList<TextEdit>();
+    if (megabytesOf(op.value) == 0)
+        return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
+    const std::optional<TextSpan> least = heapValue(source, *command, u"-Xms"_s);
+    if (megabytesOf(textAt(source, least)) > megabytesOf(op.value))
+        return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
+                        .arg(u"-Xms"_s + textAt(source, least)),
+                    source.file(), source.lineAt(least->begin));
+    return QList<TextEdit>{value ? TextEdit{*value, op.value}
+                                 : newOption(source, *command, op.at + op.value)};
+}
+
 Result<QList<TextEdit>> planJavaOption(const SourceText &source, const EditOp &op)
 {
+    if (op.at == kHeapOption)
+        return planHeapSize(source, op);
     static const QRegularExpression option(u"\\A-D[A-Za-z0-9_.-]+\\z"_s);
     if (!option.match(op.at).hasMatch())
         return fail(Text::tr("%1 is not a valid Java option; use the form -Dname").arg(op.at),
@@ -286,6 +343,8 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
+    if (op.at == kHeapOption)
+        return textAt(source, heapValue(source, *command, op.at));
     return findOption(source, *command, op.at).map(valueOf);
 }
 

@@ -218,7 +218,11 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
     const QList<Connection> connections = services + peersOf(plan, ports, node);
     const QString text =
         scriptHead(node) + assignment("analytics_folder"_L1, profile.analyticsFolder()) +
-        assignment("address"_L1, node.ip) + callTable("each_port"_L1, "PORT WHAT"_L1, own) +
+        assignment("address"_L1, node.ip) +
+        assignment("heap"_L1,
+                   QString::number(megabytesOf(node.heapSize.isEmpty() ? profile.traits.heapSize
+                                                                       : node.heapSize))) +
+        callTable("each_port"_L1, "PORT WHAT"_L1, own) +
         callTable("each_service"_L1, "HOST PORT WHAT"_L1, argumentsOf(connections, true)) +
         callTable("each_peer"_L1, "HOST PORT WHAT"_L1, argumentsOf(connections, false)) + u'\n' +
         resourceText(u"server.sh"_s) + u'\n' + resourceText(u"check.sh"_s);

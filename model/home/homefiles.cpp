@@ -121,7 +121,7 @@ Result<> HomeFiles::take(const PackSource &pack, const ProductProfile &profile)
     m_spark = *std::move(spark);
     if (m_spark)
         m_properties = propertyEntries(*m_spark);
-    // It only tells roles, which may be unknown.
+    // It only tells roles and the heap size, which may be unknown.
     m_launcher = decoded(pack, DocumentKind::Shell, profile.launcher).value_or(std::nullopt);
     return {};
 }
@@ -208,17 +208,16 @@ QStringList HomeFiles::dataSourceFiles() const
     return files;
 }
 
-QStringList HomeFiles::launcherFlags(const QStringList &names) const
+HomeValue HomeFiles::javaOption(const QString &option) const
 {
-    QStringList set;
-    for (const QString &name : names) {
-        EditOp op;
-        op.verb = EditVerb::JavaOption;
-        op.at = u"-D"_s + name;
-        if (m_launcher && currentValue(DocumentKind::Shell, *m_launcher, op) == u"true"_s)
-            set.append(name);
-    }
-    return set;
+    if (!m_launcher || !m_launcher->text().contains(option))
+        return {};
+    EditOp op;
+    op.verb = EditVerb::JavaOption;
+    op.at = option;
+    const QString text = currentValue(DocumentKind::Shell, *m_launcher, op).value_or(QString());
+    const qsizetype offset = m_launcher->text().lastIndexOf(option);
+    return {text, {m_launcher->file(), m_launcher->lineAt(offset)}, !text.isEmpty(), false};
 }
 
 } // namespace das

@@ -63,8 +63,8 @@ public:
     const HomeXml *xml(const QString &file) const;
     /// Every *-datasources.xml, the master's first (facts: files, datasource files).
     QStringList dataSourceFiles() const;
-    /// Those of `names` that the launcher's java command sets: "-Dname=true".
-    QStringList launcherFlags(const QStringList &names) const;
+    /// The value of an option of the launcher's java command: "-Xmx", "-Dname".
+    HomeValue javaOption(const QString &option) const;
 
 private:
     Result<> take(const PackSource &pack, const ProductProfile &profile);

@@ -109,7 +109,10 @@ Roles rolesByFlags(const QStringList &flags)
 
 std::optional<Roles> rolesByLauncher(const HomeFiles &files)
 {
-    const QStringList flags = files.launcherFlags(kRoleFlags);
+    QStringList flags = kRoleFlags;
+    flags.removeIf([&files](const QString &flag) {
+        return files.javaOption(u"-D"_s + flag).text != "true"_L1;
+    });
     return flags.isEmpty() ? std::nullopt : std::optional(rolesByFlags(flags));
 }
 

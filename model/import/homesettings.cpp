@@ -94,9 +94,11 @@ void findSettings(ImportNotes &notes)
     });
     const auto written = writtenSettings(notes.profile);
     for (const qsizetype node : notes.configured()) {
-        for (const auto &[setting, edit] : written)
-            notes.settings.append(settingOf(Text::tr(setting->label),
-                                            {{node, notes.homes[node].at(edit), {}}}, notes, true));
+        for (const auto &[setting, edit] : written) {
+            if (const HomeValue value = notes.homes[node].at(edit); !value.place.file.isEmpty())
+                notes.settings.append(
+                    settingOf(Text::tr(setting->label), {{node, value, {}}}, notes, true));
+        }
     }
     for (const UnmanagedSetting &row : kLeft)
         addLeft(Text::tr(row.name), notes.observations.value(leftKey(row)), notes);

@@ -33,6 +33,8 @@ void readNode(const HomeReading &home, ClusterPlan &plan, ImportNotes &notes)
     for (const auto &[setting, edit] : writtenSettings(notes.profile))
         takeValue(plan, where + setting->key, home.at(edit), notes);
     node.ip = node.ip.trimmed();
+    if (node.heapSize == notes.profile.traits.heapSize || megabytesOf(node.heapSize) < 256)
+        node.heapSize.clear(); // nobody chose it, or it is less than a plan may have
     // Until then only HA mode tells how the others find it.
     if (home.names.hasAddressOfStart && home.isHaWorker)
         node.ip = home.at("ha.eventSync"_L1).text;

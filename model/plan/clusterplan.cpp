@@ -1,5 +1,7 @@
 #include "plan/clusterplan.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace das {
@@ -71,6 +73,19 @@ const NodePlan *ClusterPlan::node(QStringView id) const
     const auto found =
         std::ranges::find_if(nodes, [id](const NodePlan &node) { return node.id == id; });
     return found == nodes.end() ? nullptr : &*found;
+}
+
+int megabytesOf(const QString &heapSize)
+{
+    static const QRegularExpression form(u"\\A([1-9][0-9]{0,11})([kKmMgG]?)\\z"_s);
+    const QRegularExpressionMatch match = form.match(heapSize);
+    const qint64 number = match.captured(1).toLongLong();
+    const QString unit = match.captured(2).toLower();
+    constexpr qint64 kNext = 1024;
+    const qint64 size = unit == u'g'   ? number * kNext
+                        : unit == u'm' ? number
+                                       : number / (unit == u'k' ? kNext : kNext * kNext);
+    return size > std::numeric_limits<int>::max() ? 0 : int(size);
 }
 
 bool needsPack(const ClusterPlan &plan)

@@ -195,6 +195,7 @@ struct NodePlan {
     QString ip;
     int port = 4000; ///< Hazelcast's own; no offset moves it (facts: clustering, port)
     int portOffset = 0;
+    QString heapSize; ///< as Java's -Xmx takes it, "4g"; empty: the launcher's own
     QString hostName;
     QString managementHostName;
     QString database; ///< its own WSO2_CARBON_DB
@@ -242,6 +243,9 @@ struct ClusterPlan {
     /// nullptr if no node has that id.
     const NodePlan *node(QStringView id) const;
 };
+
+/// A heap size such as "4g" or "2048m" in megabytes; 0 if it has another form.
+int megabytesOf(const QString &heapSize);
 
 /// False where every node starts from its snapshot.
 bool needsPack(const ClusterPlan &plan);

@@ -291,6 +291,12 @@ constexpr Setting kNodeSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Port offset"),
      .help = QT_TRANSLATE_NOOP("das", "Sets Offset in carbon.xml, which is added to the server's "
                                       "ports. Nodes on one host need different offsets.")},
+    {.key = "heapSize"_L1,
+     .of = kMember<&NodePlan::heapSize>,
+     .presence = IfSet,
+     .label = QT_TRANSLATE_NOOP("das", "Heap size"),
+     .help = QT_TRANSLATE_NOOP("das", "Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it "
+                                      "empty to keep the size that is there.")},
     {.key = "hostName"_L1,
      .of = kMember<&NodePlan::hostName>,
      .label = QT_TRANSLATE_NOOP("das", "Host name"),

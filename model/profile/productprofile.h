@@ -64,6 +64,7 @@ struct ProductTraits {
     QStringList nodeIdFiles;
     bool haPortsFollowOffset = false; ///< Offset moves 11224 and 10005 (facts: ports, port offset)
     int portOffset = 0;               ///< stock Offset
+    QString heapSize;                 ///< stock -Xmx (facts: launcher, heap size)
     bool executorsReadVault = false;  ///< Spark's executors read passwords from Secure Vault
                                       ///< (facts: vault, spark)
     bool statisticsInVault = false;   ///< the same of the statistics' alone (facts: vault, spark)

@@ -42,6 +42,7 @@ constexpr std::array kFlagTraits{
     Trait{"ha-persistence"_L1, &ProductTraits::haPersistence},
     Trait{"executors-read-vault"_L1, &ProductTraits::executorsReadVault}};
 constexpr std::array kTextTraits{
+    Trait{"heap-size"_L1, &ProductTraits::heapSize},
     Trait{"spark-master"_L1, &ProductTraits::sparkMaster},
     Trait{"single-mode"_L1, &ProductTraits::singleMode},
     Trait{"user-data-source"_L1, &ProductTraits::userDataSource},

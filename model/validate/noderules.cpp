@@ -348,6 +348,21 @@ void likeUnknown(const ClusterPlan &plan, qsizetype index, Issues &issues)
                    nodeFix(Text::tr("Remove it"), index, [](NodePlan &of) { of.like.clear(); }));
 }
 
+/// Every launcher begins with 256 MB (facts: launcher, heap size).
+void heapSizeInvalid(const RuleInput &input, Issues &issues)
+{
+    constexpr int kLeast = 256;
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
+        const QString &size = input.plan.nodes[i].heapSize;
+        if (!size.isEmpty() && megabytesOf(size) < kLeast)
+            issues.add(nodeKey(i, "heapSize"_L1),
+                       Text::tr("The heap size of %1 is not valid: %2")
+                           .arg(nodeLabel(input.plan, i), size),
+                       Text::tr("Java needs at least 256m to start the server."),
+                       byHand(Text::tr("Enter a heap size such as 4g or 2048m")));
+    }
+}
+
 /// Those with snapshots were set up by others, with more than the plan says.
 void likeMissing(const RuleInput &input, Issues &issues)
 {
@@ -386,6 +401,7 @@ constexpr std::array kNodeRules{
     Rule{"node.home.blank", Severity::Error, eachNode<homeWithBlank>,
          "launcher, installation folder"},
     Rule{"node.home.shared", Severity::Error, eachNode<homeShared>, "launcher, process id"},
+    Rule{"node.heap-size.invalid", Severity::Error, heapSizeInvalid, "launcher, heap size"},
     Rule{"node.like.unknown", Severity::Error, eachNode<likeUnknown>, "files, own files of a node"},
     Rule{"node.like.missing", Severity::Warning, likeMissing, "files, own files of a node"},
     Rule{"node.database.missing", Severity::Error, eachNode<databaseMissing>,

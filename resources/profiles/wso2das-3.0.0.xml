@@ -5,7 +5,7 @@
          patterns="fully-distributed minimum-ha custom">
     <traits analytics-file-system="true" write-optimized-store="false" dashboard-option="false"
             machine-learner="false" task-server-count="false" mysql57-script="false"
-            hazelcast-xml="false" ha-ports-follow-offset="false" port-offset="0"
+            hazelcast-xml="false" ha-ports-follow-offset="false" port-offset="0" heap-size="1024m"
             spark-master="local" ha-persistence="false" single-mode="SingleNode"
             node-id-files="" executors-read-vault="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>

@@ -5,7 +5,7 @@
          patterns="fully-distributed minimum-ha custom">
     <traits analytics-file-system="false" write-optimized-store="false" dashboard-option="true"
             machine-learner="false" task-server-count="false" mysql57-script="false"
-            hazelcast-xml="false" ha-ports-follow-offset="false" port-offset="0"
+            hazelcast-xml="false" ha-ports-follow-offset="false" port-offset="0" heap-size="1024m"
             spark-master="local" ha-persistence="false" single-mode="SingleNode"
             node-id-files="repository/conf/analytics/my-node-id.dat"
             executors-read-vault="false"

@@ -5,7 +5,7 @@
          patterns="fully-distributed minimum-ha custom">
     <traits analytics-file-system="false" write-optimized-store="true" dashboard-option="true"
             machine-learner="true" task-server-count="true" mysql57-script="true"
-            hazelcast-xml="true" ha-ports-follow-offset="true" port-offset="0"
+            hazelcast-xml="true" ha-ports-follow-offset="true" port-offset="0" heap-size="2048m"
             spark-master="carbon" ha-persistence="true" single-mode=""
             node-id-files="repository/conf/analytics/my-node-id.dat"
             executors-read-vault="false"

@@ -52,6 +52,18 @@ check_home() {
     fi
 }
 
+# Java starts with a heap that the host does not have; the system ends it once the heap is used.
+check_memory() {
+    memory=$(awk '/^MemTotal:/ { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)
+    if [ -z "$memory" ]; then
+        return
+    elif [ "$heap" -ge "$memory" ]; then
+        failed "the heap size is $heap MB, but this host has $memory MB: add memory, or set a smaller heap size in the plan"
+    elif [ $((heap + 1024)) -gt "$memory" ]; then
+        warned "the heap size is $heap MB of this host's $memory MB: leave 1 GB for Java itself and the system"
+    fi
+}
+
 check_limits() {
     files=$(awk '/^Max open files/ { print $4 }' /proc/self/limits)
     if [ "$files" != unlimited ] && [ "$files" -lt 4096 ]; then
@@ -175,6 +187,7 @@ start_peer() { check_peer "$@" & }
 report=$(
     check_java
     check_home
+    check_memory
     check_limits
     if command -v getent >/dev/null; then
         check_address

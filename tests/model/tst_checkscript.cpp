@@ -104,6 +104,17 @@ private slots:
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
     }
 
+    void heap_that_the_host_does_not_have_data() { shells(); }
+    void heap_that_the_host_does_not_have()
+    {
+        m->node.heapSize = u"900000g"_s;
+        const ScriptRun run = check();
+        QCOMPARE(run.exitCode, 1);
+        QVERIFY2(
+            run.output.contains(u"failed   the heap size is 921600000 MB, but this host has"_s),
+            qPrintable(run.output));
+    }
+
     /// The launcher starts Java with IPv4 only.
     void ipv6_does_not_count_data() { shells(); }
     void ipv6_does_not_count()

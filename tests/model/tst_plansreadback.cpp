@@ -142,6 +142,7 @@ const QList<Shape> &shapes()
              plan.registry.mount = MountKind::Virtual;
              plan.registry.configPath = u"/_system/das"_s;
          }},
+        {"the heap size of one node", [](ClusterPlan &plan) { plan.nodes[1].heapSize = u"6g"_s; }},
         {"Secure Vault", [](ClusterPlan &plan) { plan.cluster.secureVault = true; }},
     };
     return all;

@@ -210,6 +210,9 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     row("error node.id.invalid nodes/1/id", [](ClusterPlan &p) { p.nodes[1].id.clear(); });
     row("error node.id.duplicate nodes/1/id",
         [](ClusterPlan &p) { p.nodes[1].id = u"Receiver1"_s; });
+    for (const QString &size : {u"4 GB"_s, u"4096"_s, u"128m"_s})
+        row("error node.heap-size.invalid nodes/0/heapSize",
+            [size](ClusterPlan &p) { p.nodes[0].heapSize = size; });
     row("error node.ip.missing nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip.clear(); });
     row("error node.ip.loopback nodes/0/ip",
         [](ClusterPlan &p) { p.nodes[0].ip = u"127.0.1.1"_s; });

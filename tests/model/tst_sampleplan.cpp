@@ -35,6 +35,7 @@ void TestSamplePlan::theDefaultIsTheGuidesCluster()
                          .ip = u"192.168.48.205"_s,
                          .port = 4000,
                          .portOffset = 0,
+                         .heapSize = {},
                          .hostName = u"das.qa.wso2.receiver1"_s,
                          .managementHostName = u"mgt.das.qa.wso2.receiver1"_s,
                          .database = u"dasreceiver1"_s,

@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace das::test {
 
@@ -248,6 +249,8 @@ void StandInPack::makeLauncher()
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
     const QString folder = m_isIntegrator ? u"wso2/analytics/bin/"_s : u"bin/"_s;
     QByteArray launcher = sample.bytes;
+    if (m_isIntegrator || m_productId.contains(QRegularExpression(u"das-3.[12]|esb"_s)))
+        replace(launcher, "-Xmx1024m", "-Xmx2048m");
     if (m_productId != u"wso2das-3.0.0"_s)
         replace(launcher, "        start | stop",
                 "        -dashboardNode) NODE_PARAMS=\"-DdisableIndexing=true\" ;;\n        start "

@@ -44,6 +44,7 @@ constexpr std::array<ColumnRow, kNodeColumnCount> kColumnRows{
      {"managementHostName"_L1, "mgt.das.qa.wso2.dashboard"},
      {"database"_L1, "dasdashboard"},
      {"home"_L1},
+     {"heapSize"_L1, "16384m"},
      {"like"_L1, "dashboard1"}}};
 
 const ColumnRow &rowOf(NodeColumn column)
@@ -93,7 +94,7 @@ QList<NodeColumn> columnsOf(NodeView view)
 {
     using enum NodeColumn;
     if (view == NodeView::NamesAndFolders)
-        return {Id, HostName, ManagementHostName, Database, Home, Like};
+        return {Id, HostName, ManagementHostName, Database, Home, HeapSize, Like};
     return {Id, Receiver, Indexer, Analyzer, Dashboard, Address, Port, Offset, Https};
 }
 
@@ -148,7 +149,7 @@ bool isNumber(NodeColumn column)
 bool isName(NodeColumn column)
 {
     return cellValue({}, column).typeId() == QMetaType::QString && column != NodeColumn::Address &&
-           column != NodeColumn::Like;
+           column != NodeColumn::Like && column != NodeColumn::HeapSize;
 }
 
 QString cellText(const NodePlan &node, NodeColumn column)

@@ -24,9 +24,10 @@ enum class NodeColumn : quint8 {
     ManagementHostName,
     Database,
     Home,
+    HeapSize,
     Like
 };
-inline constexpr int kNodeColumnCount = 14;
+inline constexpr int kNodeColumnCount = 15;
 
 /// Two views of one table instead of sideways scrolling.
 enum class NodeView : quint8 { RolesAndPorts, NamesAndFolders };

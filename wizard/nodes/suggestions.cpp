@@ -147,6 +147,7 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *neighbour)
     }
     node.id = freeName(countedUp(neighbour->id, 1), valuesOf(plan, &NodePlan::id));
     node.roles = neighbour->roles;
+    node.heapSize = neighbour->heapSize;
     deriveNames(plan, *neighbour, node);
     return node;
 }

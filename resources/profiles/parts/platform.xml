@@ -8,6 +8,7 @@
     <use part="other-databases"/>
     <use part="event-processor"/>
     <use part="spark"/>
+    <use part="heap-size"/>
     <use part="jars"/>
     <use part="secure-vault"/>
 </part>
