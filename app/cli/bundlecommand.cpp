@@ -18,13 +18,16 @@ Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interrupti
 {
     const QList<JarSurvey> around = surveyJars({}).around;
     for (const JarSource &jar : missingJars(plan, packs)) {
+        if (!namesOf(missingJars(plan, packs)).contains(jar.name))
+            continue; // WSO2's bundle has all parts of SVNKit
         Result<QString> path = downloadJar(jar, [&] { return interruption.isAsked(); });
-        const auto downloaded = std::ranges::find(around, QString(jar.name), &JarSurvey::name);
-        if (!path && jar.artifact.isEmpty() && downloaded != around.end())
+        const JarSource byHand = withoutMaven(jar);
+        const auto downloaded = std::ranges::find(around, QString(byHand.name), &JarSurvey::name);
+        if (!path && byHand.artifact.isEmpty() && downloaded != around.end())
             path = downloaded->path;
         if (!path)
             return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
-                            .arg(path.error().text(), jar.page));
+                            .arg(Error{path.error().message, byHand.name}.text(), byHand.page));
         context.message(*path);
         useJar(plan, *path);
     }

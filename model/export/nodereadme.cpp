@@ -112,10 +112,9 @@ QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
     }
     hints.removeDuplicates();
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
-        hints.append(
-            u"- Copy the SVN client libraries: `svnkit-all-1.8.7.wso2v1.jar` to `%1`, "
-            "`trilead-ssh2-1.0.0-build215.jar` to `%2`. Use WSO2's build of SVNKit: the "
-            "public one is not an OSGi bundle."_s.arg(profile.bundleFolder, profile.driverFolder));
+        hints.append(u"- Copy the SVN client libraries: `svnkit-all-1.8.7.wso2v1.jar` to `%1`, "
+                     "`trilead-ssh2-1.0.0-build215.jar` to `%2`. Or create the bundles again with "
+                     "`--fetch-jars`."_s.arg(profile.bundleFolder, profile.driverFolder));
     if (hints.isEmpty())
         return {};
     return u"\n## Missing jars\n\n"_s + hints.join(u'\n') + u'\n';

@@ -44,8 +44,7 @@ RunbookStep prepareNodes(const ProductProfile &profile, const ClusterPlan &plan)
                 Text::tr("%1 in %2").arg(driverTitle(plan, connection), profile.driverFolder));
     }
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
-        needs += {Text::tr("SVNKit in %1").arg(profile.bundleFolder),
-                  Text::tr("Trilead in %1").arg(profile.driverFolder)};
+        needs.append(Text::tr("SVN client libraries, as README.md of each bundle describes"));
     return {RunbookTopic::Nodes,
             Text::tr("Prepare each node"),
             Text::tr("To see what is missing, copy the bundle to the node and run its check.sh."),

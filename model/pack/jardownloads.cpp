@@ -28,8 +28,6 @@ Result<QByteArray> verifiedBytes(const JarSource &jar, const QString &path)
 
 Result<QByteArray> fromMaven(const JarSource &jar, const std::function<bool()> &isCancelled)
 {
-    if (jar.artifact.isEmpty())
-        return fail(Text::tr("Not available through Maven"), jar.name);
     const QString program = QStandardPaths::findExecutable(u"mvn"_s);
     if (program.isEmpty())
         return fail(Text::tr("Maven is not installed on this computer"), jar.name);
@@ -73,19 +71,21 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
             }))
             jars.append(connection.type->download);
     }
-    const auto addClient = [&](const JarSource &jar, QString PackSurvey::*inPack) {
-        const auto isIt = [&jar](const QString &path) {
-            return jarNamed(path).kind == jarNamed(jar.name).kind;
-        };
-        if (std::ranges::none_of(plan.deploymentSync.clientJars, isIt) &&
-            anyPack([inPack](const PackSurvey &pack) { return (pack.*inPack).isEmpty(); }))
+    if (plan.deploymentSync.kind != SyncKind::Svn)
+        return jars;
+    const QStringList &named = plan.deploymentSync.clientJars;
+    for (const JarSource &jar : missingSvnJars(named)) {
+        if (anyPack([&](const PackSurvey &pack) {
+                return namesOf(missingSvnJars(named + pack.libraries)).contains(jar.name);
+            }))
             jars.append(jar);
-    };
-    if (plan.deploymentSync.kind == SyncKind::Svn) {
-        addClient(kTrilead, &PackSurvey::trilead);
-        addClient(kSvnKit, &PackSurvey::svnKit);
     }
     return jars;
+}
+
+JarSource withoutMaven(const JarSource &jar)
+{
+    return jar.page.isEmpty() ? kSvnKit : jar;
 }
 
 Result<QString> downloadJar(const JarSource &jar, const std::function<bool()> &isCancelled)

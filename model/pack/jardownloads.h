@@ -14,6 +14,10 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 /// mirrors and proxies. Fails if its SHA-256 differs, and soon after `isCancelled` says true.
 Result<QString> downloadJar(const JarSource &jar, const std::function<bool()> &isCancelled);
 
+/// What people download instead, from its page: the same jar, or WSO2's bundle for a part of
+/// SVNKit.
+JarSource withoutMaven(const JarSource &jar);
+
 /// Enters the file of one of missingJars() in the plan.
 void useJar(ClusterPlan &plan, const QString &path);
 

@@ -2,6 +2,7 @@
 
 #include "pack/archives.h"
 #include "plan/clusterplan.h"
+#include "profile/facts.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -69,7 +70,9 @@ QStringList jarsAround(const JarPlaces &places)
         const JarSurvey jar = jarNamed(path);
         const DatabaseType *type = databaseTypeOfJar(jar.name());
         // Other versions of those drivers may need a newer Java.
-        const bool isRecommended = type != nullptr && jar.name() == type->download.name;
+        const bool isRecommended =
+            (type != nullptr && jar.name() == type->download.name) ||
+            std::ranges::find(kSvnKitParts, jar.name(), &JarSource::name) != kSvnKitParts.end();
         if ((jar.kind != JarKind::Other || isRecommended) && !paths.contains(path))
             paths.append(path);
     };
@@ -87,6 +90,32 @@ QStringList jarsAround(const JarPlaces &places)
 }
 
 } // namespace
+
+QList<JarSource> missingSvnJars(const QStringList &jars)
+{
+    const auto withoutVersion = [](const QString &path) {
+        static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
+        return path.section(u'/', -1).remove(version);
+    };
+    QList<JarSource> missing;
+    if (std::ranges::none_of(jars, isSvnKitBundle))
+        missing = {kSvnKitParts.begin(), kSvnKitParts.end()};
+    missing.removeIf([&](const JarSource &part) {
+        return std::ranges::find(jars, withoutVersion(part.name), withoutVersion) != jars.end();
+    });
+    if (std::ranges::none_of(
+            jars, [](const QString &jar) { return jarNamed(jar).kind == JarKind::Trilead; }))
+        missing.append(kTrilead);
+    return missing;
+}
+
+QStringList namesOf(const QList<JarSource> &jars)
+{
+    QStringList names;
+    for (const JarSource &jar : jars)
+        names.append(jar.name);
+    return names;
+}
 
 QString jarFolder()
 {

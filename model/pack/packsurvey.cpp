@@ -10,6 +10,7 @@
 #include "support/process.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -119,16 +120,6 @@ QStringList sectionsWithoutInsert(const PackSource &pack, const ProductProfile &
     return names;
 }
 
-/// The first jar of the folder whose name begins with `prefix`.
-QString jarIn(const PackSource &pack, const QString &folder, QLatin1StringView prefix)
-{
-    const QStringList names = pack.fileNames(folder);
-    const auto found = std::ranges::find_if(names, [prefix](const QString &name) {
-        return name.startsWith(prefix, Qt::CaseInsensitive) && name.endsWith(".jar"_L1);
-    });
-    return found == names.end() ? QString() : *found;
-}
-
 std::optional<NodeIdFile> nodeIdOf(const PackSource &pack, const ProductProfile &profile)
 {
     for (const QString &path : profile.traits.nodeIdFiles) {
@@ -221,8 +212,13 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
             survey.drivers.insert(type->name, name);
     }
     // Named as in puppet-das (facts: subversion, client libraries).
-    survey.svnKit = jarIn(pack, profile.bundleFolder, "svnkit"_L1);
-    survey.trilead = jarIn(pack, profile.driverFolder, "trilead"_L1);
+    survey.libraries = pack.fileNames(profile.driverFolder);
+    survey.libraries.removeIf([](const QString &name) { return !name.endsWith(".jar"_L1); });
+    // What the server has made of a plain jar has a name with underscores.
+    static const QRegularExpression svnKit(u"\\Asvnkit(?!_.*_1\\.0\\.0\\.jar).*\\.jar\\z"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    if (!pack.fileNames(profile.bundleFolder).filter(svnKit).isEmpty())
+        survey.libraries.append(kSvnKit.name);
     return survey;
 }
 

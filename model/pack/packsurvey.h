@@ -54,8 +54,8 @@ struct PackSurvey {
     std::optional<ServerCertificate> certificate;
     /// The JDBC drivers where the version looks for them, by DatabaseType::name.
     QMap<QString, QString> drivers;
-    QString svnKit; ///< the jar of the Subversion client
-    QString trilead;
+    /// The plain libraries, and SVNKit's bundle, where the server takes each: for missingSvnJars().
+    QStringList libraries;
 
     bool operator==(const PackSurvey &) const = default;
     bool isUsable() const { return problem.isEmpty(); }

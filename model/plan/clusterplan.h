@@ -156,7 +156,7 @@ struct DeploymentSyncPlan {
     QString user;
     bool appendTenantId = true;
     QString autoCommitNode; ///< id of the one node that commits
-    QStringList clientJars; ///< paths of the SVNKit and Trilead jars
+    QStringList clientJars; ///< paths of SVNKit, its parts and Trilead
     QJsonObject unknown;
 
     bool operator==(const DeploymentSyncPlan &) const = default;

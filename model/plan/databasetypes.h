@@ -62,7 +62,7 @@ struct JarSource {
     QLatin1StringView name;     ///< of the file
     QLatin1StringView artifact; ///< "group:name:version"; empty where Maven does not have it
     QLatin1StringView sha256;   ///< of the artifact
-    QLatin1StringView page;     ///< its maker's
+    QLatin1StringView page;     ///< its maker's; empty: without Maven, people download another jar
 };
 
 /// What a kind of database server has of its own (from the makers' manuals, and what the

@@ -5,6 +5,7 @@
 #include "profile/startline.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -220,14 +221,14 @@ Items filesToCopy(const QStringList &paths, const QString &where)
     return items;
 }
 
-/// SVNKit is an OSGi bundle, Trilead a plain library (facts: subversion, client libraries).
+/// The server makes bundles of plain libraries itself (facts: subversion, client libraries).
 Items syncJars(const Source &from, bool bundles)
 {
     if (from.plan.deploymentSync.kind != SyncKind::Svn)
         return {};
     QStringList paths;
     for (const QString &path : from.plan.deploymentSync.clientJars) {
-        if (QFileInfo(path).fileName().startsWith(u"svnkit"_s, Qt::CaseInsensitive) == bundles)
+        if (isSvnKitBundle(path) == bundles)
             paths.append(path);
     }
     return filesToCopy(paths, u"deploymentSync/clientJars"_s);
@@ -340,6 +341,13 @@ bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
             return isAmongFirstTwo;
     }
     return false;
+}
+
+bool isSvnKitBundle(const QString &path)
+{
+    static const QRegularExpression bundle(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    return bundle.match(path).hasMatch();
 }
 
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)

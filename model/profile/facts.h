@@ -54,6 +54,10 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
 /// processing, two receivers).
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
+/// Whether a jar of that path or name is SVNKit as one OSGi bundle, not a plain jar of the public
+/// one.
+bool isSvnKitBundle(const QString &path);
+
 /// The names of all facts, for checking profiles: texts, flags, and lists with the keys of their
 /// items.
 struct FactNames {

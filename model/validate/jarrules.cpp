@@ -1,4 +1,5 @@
 #include "plan/databases.h"
+#include "profile/facts.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"
@@ -41,19 +42,18 @@ void driverIsNone(const RuleInput &input, Issues &issues)
     }
 }
 
-/// The kernel leaves a jar out whose manifest names no bundle, and synchronizes nothing then. So it
-/// does with the SVNKit that is public.
+/// The kernel leaves a jar out whose manifest names no bundle, and synchronizes nothing then.
 void clientIsNoBundle(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
         return;
     for (const QString &path : input.plan.deploymentSync.clientJars) {
         const JarSurvey jar = input.jar(path);
-        if (jar.kind == JarKind::SvnKit && jar.wasRead && !jar.isBundle)
+        if (isSvnKitBundle(path) && jar.wasRead && !jar.isBundle)
             issues.add(
                 u"deploymentSync/clientJars"_s,
-                Text::tr("%1 is not an OSGi bundle, so the servers ignore it").arg(jar.name()),
-                Text::tr("Use WSO2's SVNKit bundle, not the public SVNKit."), svnClientFix(input));
+                Text::tr("%1 is not an OSGi bundle, so the servers ignore it").arg(jar.name()), {},
+                svnClientFix(input));
     }
 }
 
@@ -105,15 +105,20 @@ Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
 
 Fix svnClientFix(const RuleInput &input)
 {
-    const JarSurvey *kit = jarAround(input, JarKind::SvnKit);
-    const JarSurvey *trilead = jarAround(input, JarKind::Trilead);
-    if (kit == nullptr || trilead == nullptr)
-        return byHand(Text::tr("Download %1 (WSO2's bundle) and %2, and choose both")
-                          .arg(kSvnKit.name, kTrilead.name));
-    return {Text::tr("Use %1 and %2").arg(kit->path, trilead->path),
-            [jars = QStringList{kit->path, trilead->path}](ClusterPlan &plan) {
-                plan.deploymentSync.clientJars = jars;
-            }};
+    QStringList jars;
+    for (const JarKind kind : {JarKind::SvnKit, JarKind::Trilead}) {
+        if (const JarSurvey *jar = jarAround(input, kind))
+            jars.append(jar->path);
+    }
+    const QList<JarSurvey> &around = input.packs.jars.around;
+    for (const JarSource &part : missingSvnJars(jars)) {
+        const auto found = std::ranges::find(around, QString(part.name), &JarSurvey::name);
+        if (found == around.end())
+            return byHand(Text::tr("Get them with \"Download jars\", or with bundle --fetch-jars"));
+        jars.append(found->path);
+    }
+    return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),
+            [jars](ClusterPlan &plan) { plan.deploymentSync.clientJars = jars; }};
 }
 
 std::span<const Rule> jarRules()

@@ -335,9 +335,8 @@ void driversMissing(const RuleInput &input, Issues &issues)
         driverMissing(input, connection, issues);
 }
 
-/// SVNKit is a bundle, Trilead a library (facts: subversion, client libraries). An `svn` on the
-/// PATH is no way out: of 1.10 or newer it makes a committing node that commits no new file and
-/// reports success.
+/// An `svn` on the PATH is no way out: of 1.10 or newer it makes a committing node that commits no
+/// new file and reports success (facts: subversion, client libraries).
 void svnClientMissing(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
@@ -345,19 +344,15 @@ void svnClientMissing(const RuleInput &input, Issues &issues)
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     const std::vector<SurveyedPack> packs = packsOf(input);
     const auto clientOf = [&](const SurveyedPack &pack) {
-        QStringList missing;
-        if (pack.survey.svnKit.isEmpty() && !hasJar(jars, "svnkit"_L1))
-            missing.append(Text::tr("SVNKit in %1").arg(input.profile->bundleFolder));
-        if (pack.survey.trilead.isEmpty() && !hasJar(jars, "trilead"_L1))
-            missing.append(Text::tr("Trilead in %1").arg(input.profile->driverFolder));
-        return missing.join(u", "_s);
+        return namesOf(missingSvnJars(jars + pack.survey.libraries)).join(u", "_s);
     };
     for (const Lack &lack : lacksOf(input, packs, clientOf)) {
         issues.add(lack.where(u"deploymentSync/clientJars"_s),
-                   (lack.isOfOne() ? Text::tr("%1 needs SVN client libraries: %2")
-                                   : Text::tr("%1 need SVN client libraries: %2"))
-                       .arg(lack.who(input.plan), lack.what),
-                   Text::tr("Without them, nothing is synchronized."), svnClientFix(input));
+                   (lack.isOfOne() ? Text::tr("%1 needs SVN client libraries")
+                                   : Text::tr("%1 need SVN client libraries"))
+                       .arg(lack.who(input.plan)),
+                   Text::tr("Without them, nothing is synchronized.") + u' ' + lack.what,
+                   svnClientFix(input));
     }
 }
 

@@ -45,7 +45,7 @@ struct RuleInput {
 
 /// Names a driver that lies on this machine, or else says which one to get and where.
 Fix driverFix(const RuleInput &input, const DatabaseConnection &connection);
-/// The same for the two jars of the Subversion client.
+/// The same for the jars of the Subversion client.
 Fix svnClientFix(const RuleInput &input);
 
 /// One row of a rule table. A new rule is a function and a row in the file of its topic.

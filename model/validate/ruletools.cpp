@@ -104,13 +104,6 @@ bool isDatabaseName(QStringView name)
     return matches(pattern, name);
 }
 
-bool hasJar(const QStringList &jars, QLatin1StringView part)
-{
-    return std::ranges::any_of(jars, [part](const QString &jar) {
-        return jar.section(u'/', -1).contains(part, Qt::CaseInsensitive);
-    });
-}
-
 bool hasWideRecords(const ProductProfile &profile)
 {
     return !profile.id.startsWith("wso2das-"_L1);

@@ -38,8 +38,6 @@ QString hostOf(QStringView endpoint);
 bool isEndpoint(QStringView text);
 /// What a database server takes without quotes and every file of the pack can carry.
 bool isDatabaseName(QStringView name);
-/// Whether the file name of one of `jars` holds `part`.
-bool hasJar(const QStringList &jars, QLatin1StringView part);
 /// Whether the product's record tables have ten VARCHAR(4000) (stock rdbms-config.xml): those of
 /// DAS itself have none.
 bool hasWideRecords(const ProductProfile &profile);

@@ -162,12 +162,9 @@ void jarsIncomplete(const RuleInput &input, Issues &issues)
     const QStringList &jars = input.plan.deploymentSync.clientJars;
     if (!usesSvn(input) || jars.isEmpty() || input.knowsJars())
         return;
-    const bool hasKit = hasJar(jars, "svnkit"_L1);
-    if (hasKit && hasJar(jars, "trilead"_L1))
-        return;
-    const QString missing = hasKit ? u"Trilead"_s : u"SVNKit"_s;
-    issues.add(u"deploymentSync/clientJars"_s, Text::tr("The %1 library is missing").arg(missing),
-               Text::tr("SVNKit and Trilead work only together."), svnClientFix(input));
+    if (const QStringList missing = namesOf(missingSvnJars(jars)); !missing.isEmpty())
+        issues.add(u"deploymentSync/clientJars"_s, Text::tr("The SVN client libraries are missing"),
+                   missing.join(u", "_s), svnClientFix(input));
 }
 
 constexpr std::array kSyncRules{

@@ -128,14 +128,24 @@ private slots:
             fixes.append(issue.fix.label);
         const QString text = fixes.join(u'\n');
         QVERIFY2(text.contains(u"mysql:mysql-connector-java:5.1.49"_s), qPrintable(text));
-        QVERIFY2(text.contains(u"svnkit-all-1.8.7.wso2v1.jar (WSO2's bundle)"_s), qPrintable(text));
+        QVERIFY2(text.contains(u"bundle --fetch-jars"_s), qPrintable(text));
+    }
+
+    void the_public_svnkit_needs_all_its_parts()
+    {
+        QStringList jars{u"/srv/svnkit-1.8.7.jar"_s, u"sqljet-1.1.10.jar"_s, kTrilead.name};
+        QCOMPARE(namesOf(missingSvnJars(jars)).join(u' '),
+                 u"svnkit-javahl16-1.8.9.jar sequence-library-1.0.3.jar antlr-runtime-3.4.jar"_s);
+        QVERIFY(missingSvnJars(jars + namesOf(missingSvnJars(jars))).isEmpty());
+        QVERIFY(missingSvnJars({kSvnKit.name, kTrilead.name}).isEmpty());
+        QCOMPARE(missingSvnJars({u"svnkit-cli-1.8.9.jar"_s, kTrilead.name}).size(), 5);
     }
 
     void jars_that_do_not_do_are_refused()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         plan.connection().driverJar = write(u"guava.jar"_s, bundle("com.google.guava", "19.0"));
-        plan.deploymentSync.clientJars = {write(u"svnkit-1.8.9.jar"_s, kNoBundle),
+        plan.deploymentSync.clientJars = {write(u"svnkit-all.jar"_s, kNoBundle),
                                           write(u"trilead-ssh2-1.0.0-build217.jar"_s, kNoBundle)};
         JarPlaces places;
         for (const QString &jar :
@@ -186,7 +196,7 @@ private slots:
             for (const JarSource &jar : missingJars(plan, {}))
                 useJar(plan, u"/jars/"_s + jar.name);
             QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.download.name);
-            QCOMPARE(plan.deploymentSync.clientJars.size(), 2);
+            QCOMPARE(plan.deploymentSync.clientJars.size(), 6);
             QVERIFY(missingJars(plan, {}).isEmpty());
         }
     }

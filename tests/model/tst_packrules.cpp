@@ -53,8 +53,7 @@ PackSurvey goodSurvey()
     PackSurvey survey;
     survey.productId = kNewest;
     survey.drivers = {{u"mysql"_s, u"mysql-connector-java-5.1.49-bin.jar"_s}};
-    survey.svnKit = u"svnkit-all-1.8.7.wso2v1.jar"_s;
-    survey.trilead = u"trilead-ssh2-1.0.0-build215.jar"_s;
+    survey.libraries = QStringList{kSvnKit.name, kTrilead.name};
     return survey;
 }
 
@@ -282,14 +281,14 @@ void TestPackRules::jarsAreLookedForWhereTheVersionWantsThem()
                                            {profile.driverFolder + trilead, "j"}})
                                      .survey(profile.id);
         QCOMPARE(u'/' + right.drivers.value(u"mysql"_s), driver);
-        QCOMPARE(u'/' + right.svnKit, svnKit);
-        QCOMPARE(u'/' + right.trilead, trilead);
-        const PackSurvey wrong = FakePack({{profile.bundleFolder + driver, "j"},
-                                           {profile.driverFolder + svnKit, "j"},
-                                           {profile.bundleFolder + trilead, "j"},
-                                           {profile.driverFolder + driver + u".txt"_s, "j"}})
-                                     .survey(profile.id);
-        QCOMPARE(wrong.drivers.value(u"mysql"_s) + wrong.svnKit + wrong.trilead, QString());
+        QVERIFY(missingSvnJars(right.libraries).isEmpty());
+        const PackSurvey wrong =
+            FakePack({{profile.bundleFolder + driver, "j"},
+                      {profile.bundleFolder + u"/svnkit_1.8.9_1.0.0.jar"_s, "j"},
+                      {profile.bundleFolder + trilead, "j"},
+                      {profile.driverFolder + driver + u".txt"_s, "j"}})
+                .survey(profile.id);
+        QCOMPARE(wrong.drivers.value(u"mysql"_s) + wrong.libraries.join(u' '), QString());
     }
 }
 
@@ -457,18 +456,18 @@ void TestPackRules::aIssueForEachTrace_data()
                 home(p, packs, i);
         });
     row("no SVNKit", {u"warning pack.svn-client deploymentSync/clientJars"_s},
-        u"SVNKit in repository/components/dropins"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->svnKit.clear(); });
+        u"needs SVN client libraries"_s,
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->libraries.removeFirst(); });
     row("no Trilead", {u"warning pack.svn-client deploymentSync/clientJars"_s},
-        u"Trilead in repository/components/lib"_s,
-        [](ClusterPlan &, PackSurveys &packs) { packs.source->trilead.clear(); });
+        u"needs SVN client libraries"_s,
+        [](ClusterPlan &, PackSurveys &packs) { packs.source->libraries.removeLast(); });
     row("plan and pack have one jar each", {}, {}, [](ClusterPlan &p, PackSurveys &packs) {
-        packs.source->trilead.clear();
+        packs.source->libraries.removeLast();
         p.deploymentSync.clientJars = {u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
     });
     row("no Subversion", {u"hint sync.none deploymentSync/kind"_s}, {},
         [](ClusterPlan &p, PackSurveys &packs) {
-            packs.source->svnKit.clear();
+            packs.source->libraries.removeFirst();
             p.deploymentSync = {};
         });
 }

@@ -20,6 +20,7 @@ ROLES = {'node1': ('receiver', 'indexer', 'analyzer', 'dashboard'), 'node2': ('r
 # What people have that no plan knows.
 OWN_FILE = 'repository/resources/security/partner.jks'
 OWN_SECRET = b'secret of a partner'
+SVN_PASSWORD = 'for <the> repository'
 
 
 def say(mark, text):
@@ -89,13 +90,14 @@ class Cluster:
     def __init__(self, program, store, pack, folder):
         self.program, self.pack, self.folder = program, pack, folder
         self.password, self.owner = '', ACCOUNT
+        self.jars = store / 'das-setup/jars'
         begin(self.folder)
         self.database = Database(store / 'mysql-5.7.20/bin', self.folder)
         self.hosts = [Host(self.folder, number, store / 'java') for number in (1, 2, 3)]
         self.plan = json.loads(self.das_setup('sample', '--product', 'wso2das-3.1.0', '--pattern', 'minimum-ha'))
         self.plan['pattern'] = 'custom'
         self.plan['source'] = str(pack)
-        self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(store / 'jars/mysql-connector-java-5.1.49.jar'))
+        self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(self.jars.glob('mysql-*'))))
         self.plan['databases']['metrics'] = {'type': 'h2'}  # the kernel has no script for it
         self.plan['deploymentSync'] = {'kind': 'none'}
         self.plan['spark']['symbolicLink'] = '/opt/das-link'
@@ -105,6 +107,16 @@ class Cluster:
             'ansible_become_method': 'su', 'ansible_become_flags': '-s /bin/sh', 'ansible_python_interpreter': '/usr/bin/python3',
             'ansible_ssh_private_key_file': str(self.folder / 'key'),
             'ansible_ssh_common_args': f'-F none -o UserKnownHostsFile={self.folder}/known'}))
+
+    def use_subversion(self):
+        repository = self.folder / 'repository'
+        run('svnadmin', 'create', repository)
+        (repository / 'conf/svnserve.conf').write_text('[general]\nanon-access = none\npassword-db = passwd\n')
+        (repository / 'conf/passwd').write_text(f'[users]\ndas = {SVN_PASSWORD}\n')
+        run('svnserve', '--daemon', '--root', repository, '--listen-host', GATEWAY)
+        self.plan['deploymentSync'] = {
+            'kind': 'svn', 'url': f'svn://{GATEWAY}/das', 'user': 'das', 'appendTenantId': True, 'autoCommitNode': 'node1',
+            'clientJars': [str(jar) for jar in self.jars.iterdir() if not jar.name.startswith('mysql-')]}
 
     def change_account(self, name, password):
         self.database.add_account(name, password)
@@ -131,6 +143,7 @@ class Cluster:
     def set_up_by_hand(self, *numbers):
         """With the right values and more, and no trace of das-setup."""
         self.set_nodes(*numbers)
+        self.plan['deploymentSync'] = {'kind': 'none'}
         self.das_setup('databases', self.save(), '--create', '--tables')
         self.das_setup('bundle', self.save(), '--full', '--out', self.folder / 'whole')
         hosts = [self.hosts[number - 1] for number in numbers]
@@ -160,7 +173,7 @@ class Cluster:
     def das_setup(self, *arguments, code=0):
         done = subprocess.run([self.program, *map(str, arguments)], text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                               env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
-                                   'DAS_SETUP_MYSQL_PASSWORD': self.password})
+                                   'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD})
         if done.returncode != code:
             expect(f'das-setup {" ".join(map(str, arguments))} ends with {code}', False, f'{done.returncode}\n{done.stdout}')
         return done.stdout

@@ -27,6 +27,7 @@ hostname "$1"
 mount --bind "$3" "$2/opt/java"
 for own in $4; do mount --rbind "$2/$own" "/$own"; done
 mount -t proc proc /proc
+mount --bind /dev/null /usr/bin/svn
 exec /usr/sbin/sshd -D -e
 '''
 

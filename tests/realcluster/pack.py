@@ -28,6 +28,7 @@ PLAIN = {
     ('disruptor', '3.3.2'): ('disruptor-*', ''),
     ('storm', '0.10.0'): ('storm-core-*', 'backtype/'),
 }
+ADAPTER = Path('/usr/share/java/svnClientAdapter.jar')  # between the synchronizer and SVNKit
 MANIFEST = 'META-INF/MANIFEST.MF'
 SIGNATURE = re.compile(r'META-INF/[^/]*\.(SF|RSA|DSA)')
 
@@ -106,6 +107,7 @@ def added(folder):
     files = {str(path.relative_to(STOCK)): path for path in STOCK.rglob('*') if path.is_file()}
     files = {name: path for name, path in files.items() if not name.startswith(OF_KERNEL)}
     jars = [jar for pattern in BUNDLES for jar in JARS.glob(pattern + '.jar')] + [queue(folder)]
+    jars.append(bundle(folder / 'adapter.jar', 'svn-client-adapter', '1.10.12', [ADAPTER]))
     for (name, version), (pattern, only) in PLAIN.items():
         jars.append(bundle(folder / f'{name}.jar', name, version, sorted(JARS.glob(pattern + '.jar')), only))
     return {**files, **{DROPINS + jar.name: jar for jar in jars}}

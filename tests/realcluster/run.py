@@ -2,16 +2,26 @@
 import sys
 from pathlib import Path
 
-from cluster import OWN_FILE, OWN_SECRET, Cluster, expect, say
-from hosts import ACCOUNT, HOSTS_FILE
+from cluster import OWN_FILE, OWN_SECRET, Cluster, expect, say, wait_for
+from hosts import ACCOUNT, HOME, HOSTS_FILE
 
 cluster = Cluster(*map(Path, sys.argv[1:5]))
 
 
 def first_deployment():
+    cluster.use_subversion()
     cluster.set_nodes(1, 2)
     cluster.deploy()
     cluster.expect_running(1, 2)
+
+
+def synchronized_artifact():
+    """By the public SVNKit: the hosts have no command svn."""
+    first, second = (host.home / 'repository/deployment/server/orders/stream.json' for host in cluster.hosts[:2])
+    cluster.hosts[0].do(f'install -d -o {ACCOUNT} {HOME}/repository/deployment/server/orders')
+    first.write_text('{}')
+    wait_for(second.exists, 180, 'the other node gets it')
+    say('ok', 'the other node has it')
 
 
 def nothing_to_do():
@@ -143,8 +153,8 @@ def nodes_like_their_peer():
     expect('then nothing is left to do', cluster.servers() == before and OWN_FILE in third.configuration())
 
 
-STEPS = (first_deployment, nothing_to_do, changed_value, lost_connection, added_node, server_that_does_not_come_up, removed_node, power_cut,
-         way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer)
+STEPS = (first_deployment, synchronized_artifact, nothing_to_do, changed_value, lost_connection, added_node,
+         server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer)
 try:
     for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or STEPS:
         say('', step.__name__.replace('_', ' '))

@@ -34,5 +34,10 @@ fi
 
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
+# The driver and the client of Subversion come as they do for users.
+"$program" sample --out "$folder/sample" >/dev/null
+XDG_DATA_HOME=$store DAS_SETUP_MYSQL_PASSWORD=x DAS_SETUP_SVN_PASSWORD=x \
+    "$program" bundle "$folder/sample/sample.dasplan" --fetch-jars --out "$folder/sample/bundles" >"$folder/fetched" 2>&1 ||
+    { cat "$folder/fetched" >&2; exit 1; }
 # What is started and mounted there ends with these namespaces, which have no way out.
 unshare --net --mount --pid --fork --kill-child --mount-proc python3 "$here/run.py" "$program" "$store" "$pack" "$folder" "$@"

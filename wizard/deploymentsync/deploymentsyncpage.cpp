@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-constexpr int kJarRows = 2; ///< SVNKit and Trilead; more scroll
+constexpr int kJarRows = 3; ///< more scroll
 const QString kKind = u"deploymentSync/kind"_s;
 const QString kCommitter = u"deploymentSync/autoCommitNode"_s;
 

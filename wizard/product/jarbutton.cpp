@@ -59,12 +59,14 @@ void JarButton::finish()
     QStringList reasons;
     QStringList pages;
     for (int i = 0; i < m_asked.size(); ++i) {
-        if (const Result<QString> path = m_watcher.resultAt(i)) {
+        const Result<QString> path = m_watcher.resultAt(i);
+        const JarSource byHand = withoutMaven(m_asked[i]);
+        if (path) {
             paths.append(*path);
-        } else {
-            reasons.append(path.error().text() + u'\n' + m_asked[i].page);
-            pages.append(m_asked[i].page);
-            m_awaited.append(m_asked[i].name);
+        } else if (!pages.contains(byHand.page)) {
+            reasons.append(Error{path.error().message, byHand.name}.text() + u'\n' + byHand.page);
+            pages.append(byHand.page);
+            m_awaited.append(byHand.name);
         }
     }
     use(paths);
@@ -80,7 +82,9 @@ void JarButton::finish()
 /// The plan may have got one of them meanwhile.
 void JarButton::use(const QStringList &paths)
 {
-    const QStringList missing = missingJarNames(m_session);
+    QStringList missing;
+    for (const JarSource &jar : missingJars(m_session.plan(), m_session.packs()))
+        missing += {jar.name, withoutMaven(jar).name};
     m_session.update(tr("download of jars"), [&](ClusterPlan &plan) {
         for (const QString &path : paths) {
             if (missing.contains(QFileInfo(path).fileName()))
@@ -115,10 +119,7 @@ void JarButton::refresh()
 
 QStringList missingJarNames(const PlanSession &session)
 {
-    QStringList names;
-    for (const JarSource &jar : missingJars(session.plan(), session.packs()))
-        names.append(jar.name);
-    return names;
+    return namesOf(missingJars(session.plan(), session.packs()));
 }
 
 } // namespace das
