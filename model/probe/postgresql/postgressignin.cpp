@@ -74,8 +74,8 @@ tl::unexpected<PostgresFault> failed(const QString &check, const DatabaseFault &
     return tl::unexpected(PostgresFault{check, fault});
 }
 
-tl::unexpected<PostgresFault> otherProtocol(ProbeSocket &socket, const DatabaseConnection &server,
-                                            QByteArray bytes, const ProbeRun &run)
+tl::unexpected<PostgresFault> notPostgres(ProbeSocket &socket, const DatabaseConnection &server,
+                                          QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kEnoughToSee = 40;
     bytes += socket.readUntil("\n", kEnoughToSee);
@@ -94,7 +94,7 @@ tl::expected<void, PostgresFault> encrypt(ProbeSocket &socket, PostgresHandshake
     if (socket.failure() != SocketFailure::None)
         return failed(kServer, socketFault(socket, *server.type));
     if (answer != "S" && answer != "N")
-        return otherProtocol(socket, server, answer, run);
+        return notPostgres(socket, server, answer, run);
     handshake.offersTls = answer == "S";
     if (!handshake.offersTls && postgresTlsMode(server.urlOptions).use == TlsMode::Use::Always)
         return failed(
@@ -132,7 +132,7 @@ tl::expected<PostgresHandshake, PostgresFault> requestGreeting(ProbeRun &run,
         return failed(kServer, socketFault(socket, *server.type));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(answer);
     if (!greeting)
-        return otherProtocol(socket, server, answer, run);
+        return notPostgres(socket, server, answer, run);
     handshake.greeting = *greeting;
     handshake.signIns.insert(user, greeting->signIn);
     return handshake;
