@@ -3,6 +3,7 @@
 #include "document/xmlcost.h"
 #include "support/text.h"
 
+#include <QCache>
 #include <QRegularExpression>
 #include <QXmlStreamReader>
 
@@ -13,6 +14,8 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaximumDepth = 200;
+constexpr qsizetype kRememberedLength =
+    1'000'000; ///< characters: the files of a home, several times over
 
 bool isXmlSpace(QChar c)
 {
@@ -262,11 +265,20 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*moved);
         return *moved;
     }
+    // Several readers ask for the same file, and the homes of a cluster have most files alike.
+    thread_local QCache<QString, XmlIndex> measured(kRememberedLength);
+    const QString text = source.m_text;
+    if (const XmlIndex *known = measured.object(text)) {
+        source.m_xmlIndex = std::make_shared<const XmlIndex>(*known);
+        return *known;
+    }
     if (const Result<> affordable = checkXmlCost(source); !affordable)
         return tl::unexpected(affordable.error());
     Result<XmlIndex> index = XmlMeasurer(source, source.text()).measure();
-    if (index)
+    if (index) {
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*index);
+        measured.insert(text, new XmlIndex(*index), text.size());
+    }
     return index;
 }
 
