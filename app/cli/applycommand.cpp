@@ -59,10 +59,11 @@ Result<QList<HomeChanges>> changesOf(const QList<NodeStart> &starts, const Clust
     const auto newTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
                    const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
-            return [&homes, &context, node, home = starts[index].path] {
-                for (const QString &note : node.notes)
-                    context.message(node.nodeId + u": "_s + note);
-                homes.append({node.nodeId, home, node.files});
+            return [&homes, &context, notes = node.notes,
+                    home = HomeChanges(node.nodeId, starts[index].path, node.files)] {
+                for (const QString &note : notes)
+                    context.message(home.nodeId + u": "_s + note);
+                homes.append(home);
             };
         };
     };

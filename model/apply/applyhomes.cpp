@@ -31,8 +31,8 @@ Result<> checkApart(const QList<HomeChanges> &homes)
     QMap<QString, QString> nodeOfPath;
     for (const HomeChanges &home : homes) {
         QStringList paths{home.home};
-        for (const FileChange &file : home.files) {
-            const Result<QString> target = targetOf(home.home, file.path);
+        for (const PendingFile &file : home.files) {
+            const Result<QString> target = targetOf(home.home, file.saved.path);
             if (!target)
                 return tl::unexpected(target.error());
             paths.append(*target);
@@ -66,29 +66,42 @@ Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
 }
 
 /// Makes both copies of a file, as it is and as it will be.
-Result<> saveFile(BackupSet &set, const FileChange &change)
+Result<> saveFile(BackupSet &set, const PendingFile &file)
 {
-    const Result<QString> target = targetOf(set.home, change.path);
+    const SavedFile &saved = file.saved;
+    const bool isNew = saved.before.isEmpty();
+    const Result<QString> target = targetOf(set.home, saved.path);
     const Result<QString> now = target ? hashOfFile(*target) : target;
     if (!now)
         return tl::unexpected(now.error());
-    const bool goes = !change.isNew && change.after.isEmpty();
-    const SavedFile saved{change.isNew ? QString() : sha256Of(change.before),
-                          goes ? QString() : sha256Of(change.after), change.path};
     if (*now != saved.before)
         return fail(Text::tr("was edited after the changes were computed; review them again"),
                     *target);
     if (const Result<> made = makeCopyFolders(set, saved); !made)
         return made;
     set.files.append(saved);
-    if (const Result<> copied = change.isNew ? Result<>() : copyFile(*target, set.saved(saved));
-        !copied || goes)
+    if (const Result<> copied = isNew ? Result<>() : copyFile(*target, set.saved(saved));
+        !copied || saved.after.isEmpty())
         return copied;
-    return writeFileLike(change.isNew ? ownerModel(set.home) : *target, change.mode,
-                         set.written(saved), change.after);
+    return writeFileLike(isNew ? ownerModel(set.home) : *target, file.mode, set.written(saved),
+                         qUncompress(file.compressed));
 }
 
 } // namespace
+
+HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &changes)
+    : nodeId(std::move(node)),
+      home(std::move(folder))
+{
+    for (const FileChange &change : changes) {
+        const bool goes = !change.isNew && change.after.isEmpty();
+        files.append({{change.isNew ? QString() : sha256Of(change.before),
+                       goes ? QString() : sha256Of(change.after), change.path},
+                      change.mode,
+                      qCompress(change.after, 1)});
+        files.last().compressed.squeeze();
+    }
+}
 
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
                                         const ApplyProgress &progress)
@@ -104,8 +117,8 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
         const HomeChanges &home = changed->at(index);
         if (progress && !progress(int(index), int(changed->size()), home.nodeId))
             return fail(Text::tr("stopped; nothing was changed"));
-        for (const FileChange &change : home.files) {
-            if (const Result<> saved = saveFile(set, change); !saved)
+        for (const PendingFile &file : home.files) {
+            if (const Result<> saved = saveFile(set, file); !saved)
                 return saved;
         }
         return {};
@@ -118,8 +131,8 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     QList<AppliedHome> applied;
     for (qsizetype i = 0; i < sets->size(); ++i) {
         QStringList files;
-        for (const FileChange &file : changed->at(i).files)
-            files.append(file.path);
+        for (const PendingFile &file : changed->at(i).files)
+            files.append(file.saved.path);
         applied.append({changed->at(i).nodeId, paths[i], files, sets->at(i).folder()});
     }
     return applied;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "apply/backupset.h"
 #include "change/nodechanges.h"
 #include "support/result.h"
 
@@ -10,11 +11,22 @@
 
 namespace das {
 
+/// What is needed of a FileChange to write it: little, since those of all homes wait for the last
+/// one.
+struct PendingFile {
+    SavedFile saved;
+    int mode = 0;
+    QByteArray compressed; ///< what it becomes, by qCompress()
+};
+
 /// What one home becomes.
 struct HomeChanges {
+    HomeChanges() = default;
+    HomeChanges(QString node, QString folder, const QList<FileChange> &changes);
+
     QString nodeId;
     QString home;
-    QList<FileChange> files;
+    QList<PendingFile> files;
 };
 
 /// What was done to one home.

@@ -234,10 +234,10 @@ private:
     {
         for (const HomeChanges &home : changes()) {
             Tree expected = test::withoutTimes(m_oldHomes.value(home.home));
-            expected[u"conf/axis2.xml"_s].content = home.files[0].after;
+            expected[u"conf/axis2.xml"_s].content = qUncompress(home.files[0].compressed);
             const QString carbon =
                 home.home.endsWith(homeName(1)) ? u"common/carbon.xml"_s : u"conf/carbon.xml"_s;
-            expected[carbon].content = home.files[1].after;
+            expected[carbon].content = qUncompress(home.files[1].compressed);
             test::TreeEntry folder = expected[u"conf"_s];
             expected.insert(u"lib"_s, folder);
             expected.insert(u"lib/ext"_s, folder);

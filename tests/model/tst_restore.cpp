@@ -113,17 +113,17 @@ private:
     {
         QList<HomeChanges> changes;
         for (const QString &home : homes()) {
-            HomeChanges change{home, home, {}};
-            change.files.append({QString(kConfig).mid(1),
-                                 readFile(home + kConfig).value(),
-                                 text,
-                                 0640,
-                                 false,
-                                 false,
-                                 {}});
+            QList<FileChange> files;
+            files.append({QString(kConfig).mid(1),
+                          readFile(home + kConfig).value(),
+                          text,
+                          0640,
+                          false,
+                          false,
+                          {}});
             if (withNew)
-                change.files.append({u"new/driver.jar"_s, {}, "j", 0644, true, true, {}});
-            changes.append(change);
+                files.append({u"new/driver.jar"_s, {}, "j", 0644, true, true, {}});
+            changes.append({home, home, files});
         }
         QVERIFY_OK(applyToHomes(changes, "{}"));
     }

@@ -24,7 +24,7 @@ Result<> fillIn(HomeReview &review, const ClusterWork &input, const NodePlan &no
     const Result<NodeChanges> changes = WorkChanges(input).of({node, node.home});
     if (!changes)
         return tl::unexpected(changes.error());
-    review.changes.files = changes->files;
+    review.changes = {node.id, node.home, changes->files};
     return {};
 }
 
