@@ -46,6 +46,7 @@ make_service() {
     is_service=1
     [ ! -e "$unit" ] || cp -p -- "$unit" "$here/unit" || return 1
     said=$(sh "$here/service.sh" "$home" 2>&1) || { say "$said" && return 1; }
+    [ -e "$unit" ] || is_service=0 # the host has one of its own
 }
 
 put_service_back() {

@@ -68,6 +68,19 @@ WantedBy=multi-user.target
 UNIT
 }
 
+# A unit or init script of somebody else that starts this server; with ours beside it, two would start at boot.
+other_service() {
+    [ ! -e "$unit" ] || return 0
+    grep -l -s -F -e "/$launcher" /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /etc/init.d/* | while IFS= read -r file; do
+        if ! grep -q '^# Written by DAS Setup' "$file" &&
+            grep -v '^[[:space:]]*#' "$file" | grep -q -F -e "$home/$launcher" -e "${plan_home:-$home}/$launcher" &&
+            systemctl -q is-enabled "${file##*/}" 2>/dev/null; then
+            printf '%s\n' "$file"
+            break
+        fi
+    done
+}
+
 is_done() {
     if [ "$action" = remove ]; then
         [ ! -e "$unit" ]
@@ -94,6 +107,11 @@ if [ "$action" = print ]; then
 fi
 if [ ! -d /run/systemd/system ]; then
     refuse "systemd is not running: start the server at boot like other services of this host"
+fi
+other=$(other_service)
+if [ "$action" = install ] && [ -n "$other" ]; then
+    say "$node: $other starts this server at boot, so $service is not created"
+    exit 0
 fi
 if is_done; then
     say "$node: nothing to do"

@@ -100,6 +100,21 @@ private slots:
         QVERIFY2(m_machine.boot(), qPrintable(m_machine.path(u"/../console"_s)));
     }
 
+    void none_is_made_beside_one_of_the_host()
+    {
+        const QString theirs = u"/etc/systemd/system/analytics.service"_s;
+        const QString text =
+            u"[Service]\nExecStart=/bin/true\nEnvironment=%1/bin/wso2server.sh\n[Install]\nWantedBy=multi-user.target\n"_s
+                .arg(kHome);
+        m_machine.run({u"sh"_s, u"-c"_s, u"printf %s \"$1\" >\"$0\""_s, theirs, text});
+        service({u"--check"_s}, 1); // it starts nothing yet
+        m_machine.run({u"systemctl"_s, u"enable"_s, u"analytics"_s});
+        QVERIFY(service({}, 0).contains(theirs + u" starts this server at boot"_s));
+        QCOMPARE(property(u"LoadState"_s), u"not-found"_s);
+        m_machine.run({u"systemctl"_s, u"disable"_s, u"analytics"_s});
+        m_machine.run({u"rm"_s, theirs});
+    }
+
     void unit_is_as_systemd_wants_it()
     {
         service({u"--check"_s}, 1);
