@@ -53,6 +53,9 @@ std::optional<Snapshot> takeSnapshot(const QByteArray &bytes, qsizetype &at)
             snapshot.isRunning = true;
         else if (key == "option"_L1)
             snapshot.options.append(value);
+        else if (key == "certificates"_L1 && isPathBelow(value.section(u' ', 1)))
+            snapshot.files.insert(value.section(u' ', 1),
+                                  QByteArray::fromHex(value.section(u' ', 0, 0).toLatin1()));
         else if (key == "name"_L1)
             snapshot.jars.append(value);
     }

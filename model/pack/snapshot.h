@@ -17,9 +17,10 @@ struct Snapshot final : PackSource {
     bool hasSecrets = false; ///< else places stand for them: placesOfSecrets()
     bool isRunning = false;
     QStringList options; ///< "-DdisableIndexing=true" and its like, of the server that runs
-    QMap<QString, QByteArray> files; ///< by their paths below the home
-    QStringList jars;                ///< paths of files that are only listed
-    QByteArray bytes;                ///< as it was printed
+    QMap<QString, QByteArray>
+        files;        ///< by their paths below the home; without secrets, keystores have no keys
+    QStringList jars; ///< paths of files that are only listed
+    QByteArray bytes; ///< as it was printed
 
     Result<std::optional<PackFile>> read(const QString &path) const override;
     QStringList fileNames(const QString &folder) const override;

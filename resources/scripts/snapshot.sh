@@ -75,6 +75,30 @@ send() { # PATH
     fi
 }
 
+# Prints a keystore of Java's own format in hexadecimal, without its keys and other people's certificates: what is left
+# is what the server shows every client.
+send_certificates() { # PATH
+    as_owner od -A n -v -t u1 "$home/$1" 2>/dev/null | das_path=$1 awk '
+        function number(size,    value) { for (value = 0; size-- > 0;) value = value * 256 + byte[++at]; return value }
+        function copy(size) { while (size-- > 0 && at < count) out = out sprintf("%02x", byte[++at]) }
+        function part(width, keeps,    size) { size = number(width); if (keeps) { at -= width; copy(width + size) } else at += size }
+        function certificate(keeps) { part(2, keeps); part(4, keeps) }
+        { for (i = 1; i <= NF; i++) byte[++count] = $i }
+        END {
+            if (number(4) != 4277010157 || number(4) != 2) exit
+            for (entries = number(4); entries-- > 0 && at < count;) {
+                is_key = number(4) == 1
+                if (is_key) { out = out "00000001"; keys++ }
+                part(2, is_key)
+                at += 8
+                if (is_key) { part(4, 0); out = out "0000000000000000" "00000000" "00000001" }
+                chain = is_key ? number(4) : 1
+                for (n = 0; n < chain && at < count; n++) certificate(is_key && n == 0)
+            }
+            if (keys) printf "certificates feedfeed00000002%08x%s %s\n", keys, out, ENVIRON["das_path"]
+        }'
+}
+
 print_snapshot() {
     [ "$secrets" = kept ] || files="$files $folders"
     { names=$(paths "$listed") && sent=$(paths "$files $(aliased)"); } || deny "a folder in $home"
@@ -89,6 +113,9 @@ print_snapshot() {
     printf '%s\n' "$sent" | sort -u | grep -v '/patch0000/\|patches/\.' | while IFS= read -r path; do
         send "$path" </dev/null || exit
     done || exit
+    [ "$secrets" = sent ] || paths "$keystores" | grep -v -i truststore | while IFS= read -r path; do
+        send_certificates "$path" </dev/null
+    done
     echo end
 }
 

@@ -1,6 +1,7 @@
 #include "cli/cli.h"
 #include "document/planedit.h"
 #include "document/secretvalues.h"
+#include "pack/keystore.h"
 #include "pack/snapshot.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
@@ -361,6 +362,32 @@ private slots:
         QVERIFY2(refused.err.contains(file.toUtf8() + " has changed since"),
                  refused.err.constData());
         QCOMPARE(test::differenceOf(test::treeOf(home(node)), before), u""_s);
+    }
+
+    void the_certificate_leaves_and_its_key_stays()
+    {
+        setUpByHand();
+        const QString store = u"repository/resources/security/wso2carbon.jks"_s;
+        const QString file = home(u"indexer1"_s) + u'/' + store;
+        for (const QString &alias : {u"other"_s, u"wso2carbon"_s})
+            QCOMPARE(QProcess::execute(u"keytool"_s,
+                                       QProcess::splitCommand(
+                                           u"-genkeypair -keyalg EC -dname CN=%1 -alias %1 "
+                                           u"-storetype JKS -storepass secret -keypass secret "
+                                           "-startdate 2017/03/21 -validity 100 -keystore %2"_s.arg(
+                                               alias, file))),
+                     0);
+        takeSnapshot(u"indexer1"_s);
+        const QByteArray sent =
+            openSnapshot(path(u"indexer1"_s + kSnapshotSuffix)).value().files.value(store);
+        const QByteArray whole = readFile(file).value();
+        QVERIFY(serverCertificate(sent, u"wso2carbon"_s).has_value());
+        QVERIFY(serverCertificate(sent, u"wso2carbon"_s) ==
+                serverCertificate(whole, u"wso2carbon"_s));
+        const QByteArray protectedKey =
+            QByteArray::fromHex("2b060104012a02110101"); // the OID before each
+        QCOMPARE(whole.count(protectedKey), 2);
+        QCOMPARE(sent.count(protectedKey), 0);
     }
 
     void a_damaged_snapshot_is_named()
