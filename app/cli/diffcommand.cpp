@@ -5,6 +5,8 @@
 #include "change/computechanges.h"
 #include "change/linediff.h"
 #include "cli/secretsource.h"
+#include "import/keptsnapshots.h"
+#include "pack/snapshot.h"
 #include "support/text.h"
 
 #include <QJsonObject>
@@ -93,20 +95,22 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     }
     if (arguments.flag(u"--sides"_s))
         return showSides(nodesNamed(*loaded, only), arguments.flag(u"--json"_s), context);
-    ClusterWork work = loaded->work({});
-    work.isPreview = true;
+    ClusterWork work = asPreview(loaded->work({}));
     QList<NodeStart> starts = startsAsTheyAre(work);
     if (!only.isEmpty())
         starts.removeIf([&only](const NodeStart &start) { return start.node.id != only; });
     const std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
     if (!packs)
         return;
-    const bool hasPasswords = std::ranges::all_of(
-        starts, [&packs](const NodeStart &start) { return hasOwnPasswords(start, *packs); });
+    // Who has only the originals is a reviewer, and has no passwords either.
+    const bool needsNone = isSnapshotFile(work.source) ||
+                           std::ranges::all_of(starts, [&packs](const NodeStart &start) {
+                               return hasOwnPasswords(start, *packs);
+                           });
     const QStringList usual = missingSecrets(loaded->plan, {});
-    const Result<Secrets> secrets = readSecrets(
-        arguments.text(u"--secrets"_s), hasPasswords ? QStringList() : usual, loaded->plan, context,
-        (hasPasswords ? usual : QStringList()) + furtherSecrets(loaded->plan));
+    const Result<Secrets> secrets =
+        readSecrets(arguments.text(u"--secrets"_s), needsNone ? QStringList() : usual, loaded->plan,
+                    context, (needsNone ? usual : QStringList()) + furtherSecrets(loaded->plan));
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
     work.secrets = *secrets;

@@ -183,8 +183,12 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
     const QList<StartFlag> flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
-    if (dynamic_cast<const Snapshot *>(&m_pack) != nullptr)
+    if (const auto *snapshot = dynamic_cast<const Snapshot *>(&m_pack)) {
         changes.unchanged.emplace();
+        if (snapshot->home.isEmpty()) // of a pack, for review: nobody fills in its passwords
+            changes.objection =
+                Text::tr("choose a product pack: the zip from WSO2, or its unpacked folder");
+    }
     for (const FileEdits &file : editsByPath(m_profile, facts)) {
         if (const Result<> changed = changeFile(file, flags, changes); !changed)
             return tl::unexpected(changed.error());

@@ -3,6 +3,7 @@
 #include "change/linediff.h"
 #include "document/secretvalues.h"
 #include "export/bundle.h"
+#include "import/keptsnapshots.h"
 #include "session/plansession.h"
 
 #include <QtConcurrentRun>
@@ -55,9 +56,8 @@ FilePreview filePreview(const FileChange &file, const FileComparison::Diffs &dif
     return preview;
 }
 
-Result<ClusterPreview> previewOf(ClusterWork work, const std::function<bool(int)> &begin)
+Result<ClusterPreview> previewOf(const ClusterWork &work, const std::function<bool(int)> &begin)
 {
-    work.isPreview = true;
     const QList<NodeStart> starts =
         work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work);
     ClusterPreview preview;
@@ -119,7 +119,7 @@ QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &input)
 {
     return QtConcurrent::run([input](QPromise<Result<ClusterPreview>> &promise) {
         promise.setProgressRange(0, int(input.plan.nodes.size()));
-        promise.addResult(previewOf(input, [&promise](int node) {
+        promise.addResult(previewOf(asPreview(input), [&promise](int node) {
             promise.setProgressValue(node);
             return !promise.isCanceled();
         }));
