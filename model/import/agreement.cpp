@@ -57,7 +57,7 @@ constexpr std::array kSharedRows{
               QT_TRANSLATE_NOOP("das", "the Subversion user"), "sync.user"_L1,
               AppliesTo::Synchronized},
     SharedRow{"deploymentSync/appendTenantId"_L1, "import.sync.tenant",
-              QT_TRANSLATE_NOOP("das", "SvnUrlAppendTenantId of the deployment synchronizer"),
+              QT_TRANSLATE_NOOP("das", "the use of a folder for each tenant"),
               "sync.appendTenantId"_L1, AppliesTo::Synchronized},
     SharedRow{"cluster/secureVault"_L1, "import.vault.use",
               QT_TRANSLATE_NOOP("das", "the use of Secure Vault")},

@@ -108,6 +108,8 @@ void explainFailure(NodeProgress &node)
     // Which host it is, the node says; why not, has to be seen first.
     static const QRegularExpression host(u"^(ssh: (connect to host \\S+ )?|\\S+@\\S+: )"_s);
     node.said.remove(host);
+    if (node.said.startsWith(node.node + u": "_s))
+        node.said.remove(0, node.node.size() + 2);
     node.said = oneLine(node.said).simplified();
     explainByLog(node);
 }

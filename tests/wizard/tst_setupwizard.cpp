@@ -204,7 +204,7 @@ private slots:
         QCOMPARE(driver.step(), u"c"_s);
         driver.back();
         QCOMPARE(driver.step(), u"a"_s);
-        QVERIFY(!driver.wizard().isReachable(u"b"_s));
+        QVERIFY(driver.wizard().isReachable(u"b"_s)); // by the side list, to ask for it
     }
 
     void error_turns_next_off_and_says_why()

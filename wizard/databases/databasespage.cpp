@@ -343,6 +343,7 @@ void DatabasesPage::tellCreated(const Result<QStringList> &created)
         return;
     }
     m_connection->start(); // which shows what is there now
+    m_connection->showNote(tr("%n databases created.", nullptr, int(created->size())));
 }
 
 } // namespace das

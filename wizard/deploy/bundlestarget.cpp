@@ -45,6 +45,18 @@ QString BundlesTarget::action() const
     return tr("&Create %n bundles", nullptr, count());
 }
 
+QString BundlesTarget::listText() const
+{
+    QStringList lines{
+        tr("Each zip configures one node. Unzip it there, and follow das-setup/README.md."),
+        tr("The order of the steps is in cluster/RUNBOOK.md."),
+        tr("Bundles contain passwords. Share them only over a secure channel."),
+        {}};
+    for (const NodePlan &node : plan().nodes)
+        lines.append(u"%1.zip\t%2\t%3"_s.arg(node.id, node.ip, node.home));
+    return lines.join(u'\n');
+}
+
 QString BundlesTarget::countText(int n) const
 {
     return tr("%n bundles", nullptr, n);

@@ -16,6 +16,8 @@ public:
 
     void refresh() override;
     QString action() const override;
+    /// The mail that goes with the zips.
+    QString listText() const override;
     QString countText(int n) const override;
 
 protected:

@@ -63,7 +63,7 @@ DeployPage::DeployPage(PlanSession &session)
     connect(m_panel, &DeployPanel::openFolderRequested, this,
             [this] { m_openFolder(QUrl::fromLocalFile(m_target->folder())); });
     connect(m_panel, &DeployPanel::copyListRequested, this,
-            [this] { QGuiApplication::clipboard()->setText(m_target->paths().join(u'\n')); });
+            [this] { QGuiApplication::clipboard()->setText(m_target->listText()); });
     connect(m_panel, &DeployPanel::remedyRequested, this, &DeployPage::goToRemedy);
     connect(m_panel, &DeployPanel::alternativeRequested, this, [this] { m_target->alternative(); });
     const auto follow = [this] {

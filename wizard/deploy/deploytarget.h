@@ -87,6 +87,8 @@ public:
     /// Of what was written: the folder that holds all of it, if there is one, and all paths.
     virtual QString folder() const { return {}; }
     virtual QStringList paths() const = 0;
+    /// What "Copy list" copies.
+    virtual QString listText() const { return paths().join(u'\n'); }
 
     /// The grid of labels, fields and buttons of the page.
     static QGridLayout *newFieldGrid(QWidget *parent);

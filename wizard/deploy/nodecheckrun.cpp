@@ -8,9 +8,6 @@ namespace das {
 
 namespace {
 
-/// A server takes about a minute, and not all of a group start at once.
-constexpr int kMinutesPerGroup = 3;
-
 bool isNotReached(const NodeProgress &node)
 {
     return node.hasFailed && node.step == RolloutStep::Waiting;

@@ -7,6 +7,9 @@
 
 namespace das {
 
+/// A server takes about a minute, and not all of a group start at once.
+inline constexpr int kMinutesPerGroup = 3;
+
 /// Looks from the nodes whether they are ready for a deployment, beside everything else; changes
 /// nothing there.
 class NodeCheckRun : public QObject {

@@ -220,7 +220,16 @@ QString RolloutTarget::showProgress(int /*done*/)
 
 QString RolloutTarget::stopText() const
 {
-    return tr("Stops after the current step. Running servers keep running.");
+    QSet<int> groups;
+    for (const NodeProgress &node : m_model->rows()) {
+        if (node.group > 0 && node.step < RolloutStep::Joined)
+            groups.insert(node.group);
+    }
+    const QString stop = tr("Stops after the current step. Running servers keep running.");
+    return groups.isEmpty() || *m_isStopAsked || m_kind == RolloutKind::PutBack
+               ? stop
+               : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup) +
+                     u'\n' + stop;
 }
 
 int RolloutTarget::count() const

@@ -95,7 +95,8 @@ void DeploymentSyncPage::addCards()
 {
     m_svn = new ChoiceCard(tr("&Subversion"),
                            tr("One node commits, all others update every minute."), u"svnRadio"_s);
-    m_none = new ChoiceCard(tr("N&one"), tr("Deploy every artifact on every node yourself."),
+    m_none = new ChoiceCard(tr("N&one"),
+                            tr("Fine to begin with: you deploy each artifact on every node."),
                             u"noSyncRadio"_s);
     connect(m_svn, &ChoiceCard::chosen, this, [this] { choose(SyncKind::Svn); });
     connect(m_none, &ChoiceCard::chosen, this, [this] { choose(SyncKind::None); });

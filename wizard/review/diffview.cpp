@@ -47,8 +47,8 @@ private:
 DiffView::DiffView(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new DiffGutter(this))
 {
     setReadOnly(true);
-    setLayoutDirection(Qt::LeftToRight); // code, in every language
-    setLineWrapMode(QPlainTextEdit::NoWrap);
+    setLayoutDirection(Qt::LeftToRight);        // code, in every language
+    setWordWrapMode(QTextOption::WrapAnywhere); // a URL has no blank
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);
     setUndoRedoEnabled(false);
@@ -86,7 +86,8 @@ void DiffView::setCurrentChange(int change)
     if (m_current >= 0) {
         const Span &span = m_changes[m_current];
         // the heading and the lines before the change stay in sight
-        verticalScrollBar()->setValue(std::max(0, span.first - 4));
+        const QTextBlock top = document()->findBlockByNumber(std::max(0, span.first - 4));
+        verticalScrollBar()->setValue(top.firstLineNumber());
         setTextCursor(QTextCursor(document()->findBlockByNumber(span.first)));
     }
     m_gutter->update();
@@ -213,7 +214,10 @@ void DiffView::mark(int row, qsizetype start, qsizetype length, const QColor &co
     selection.format.setBackground(colour);
     selection.format.setProperty(QTextFormat::FullWidthSelection, length < 0);
     selection.cursor = QTextCursor(document()->findBlockByNumber(row));
-    if (length > 0) {
+    if (length < 0) { // all of its lines on the screen
+        selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+        selection.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
+    } else {
         const int from = selection.cursor.position() + int(start);
         selection.cursor.setPosition(from);
         selection.cursor.setPosition(from + int(length), QTextCursor::KeepAnchor);
@@ -281,7 +285,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
         painter.fillRect(0, row.top(), kBarWidth, row.height(),
                          palette().color(QPalette::Highlight));
     const int width = numberWidth();
-    QRect cell(kBarWidth, row.top(), width - Grid(this).x(0.8), row.height());
+    QRect cell(kBarWidth, row.top(), width - Grid(this).x(0.8), fontMetrics().height());
     painter.setPen(secondaryText(palette(), QPalette::Base));
     if (line.before > 0)
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.before));
@@ -291,7 +295,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     if (!isChange(line.kind))
         return;
     painter.setPen(semanticColour(isAdded ? Semantic::Passed : Semantic::Error, palette()));
-    const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).x(2), row.height());
+    const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).x(2), cell.height());
     painter.drawText(sign, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
 }
 

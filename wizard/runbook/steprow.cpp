@@ -14,6 +14,7 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
+#include <QTextBoundaryFinder>
 
 namespace das {
 
@@ -28,6 +29,12 @@ QString textOf(const QList<NodeCommand> &commands)
     for (const NodeCommand &command : commands)
         text += u"# %1\n%2\n"_s.arg(command.node, command.command);
     return text;
+}
+
+QString firstSentence(const QString &text)
+{
+    QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, text);
+    return text.left(sentences.toNextBoundary()).trimmed();
 }
 
 } // namespace
@@ -127,7 +134,7 @@ QWidget *StepRow::makeHead(const RunbookStep &step, int number)
     QLabel *count = newHeading(QString::number(number));
     count->setMinimumWidth(QFontMetrics(count->font()).horizontalAdvance(u"00"_s));
     m_note = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
-    m_note->setText(step.note);
+    m_note->setText(firstSentence(step.note), step.note);
     m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // what the title leaves
     auto *title = new ElidedLabel(1, ElidedLabel::Ink::Text, QFont::DemiBold);
     title->setText(step.title);

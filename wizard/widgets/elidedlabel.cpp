@@ -36,7 +36,7 @@ void ElidedLabel::setText(const QString &text, const QString &toolTip)
 QSize ElidedLabel::sizeHint() const
 {
     const QFontMetrics metrics(font());
-    return {metrics.horizontalAdvance(m_text) + 1, m_lines * metrics.lineSpacing()};
+    return {metrics.horizontalAdvance(m_text) + 1, m_lines * lineHeight()};
 }
 
 QSize ElidedLabel::minimumSizeHint() const
@@ -51,13 +51,13 @@ void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
     painter.setPen(m_ink == Ink::Secondary
                        ? secondaryText(palette(), QPalette::Base)
                        : palette().color(QPalette::Active, QPalette::WindowText));
-    const QFontMetrics metrics(font());
+    const int height = lineHeight();
     int top = 0;
     for (const QString &line : shownLines()) {
-        painter.drawText(QRect(0, top, width(), metrics.height()),
+        painter.drawText(QRect(0, top, width(), height),
                          Qt::AlignLeading | Qt::AlignVCenter | Qt::TextSingleLine,
                          inItsOrder(line));
-        top += metrics.lineSpacing();
+        top += height;
     }
 }
 
@@ -74,6 +74,13 @@ void ElidedLabel::changeEvent(QEvent *event)
         update();
     if (event->type() == QEvent::FontChange)
         updateGeometry();
+}
+
+/// Letters of another script come from another font, which may be higher.
+int ElidedLabel::lineHeight() const
+{
+    const QFontMetrics metrics(font());
+    return std::max(metrics.lineSpacing(), metrics.size(Qt::TextSingleLine, m_text).height());
 }
 
 QStringList ElidedLabel::shownLines() const

@@ -28,6 +28,7 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    int lineHeight() const;
     QStringList shownLines() const;
     void applyToolTip();
 

@@ -110,7 +110,7 @@ QSpinBox *FormRow::addNumber(const QString &where, const QString &name)
 {
     auto *box = new QSpinBox;
     box->setRange(settingAt(where)->minimum, settingAt(where)->maximum);
-    box->setGroupSeparatorShown(false);
+    box->setLocale(QLocale::c()); // the digits of the files, as everywhere else on the page
     addSetting(where, name, box);
     bind(where, box, kPortWidth, [this, box, where](const ClusterPlan &plan) {
         const QSignalBlocker blocker(box);

@@ -98,6 +98,7 @@ bool SetupWizard::goToStep(const QString &stepId)
         return true;
     if (!isReachable(stepId))
         return false;
+    page(stepId); // QWizard has to know it
     // setCurrentId() leaves skipped pages in the history, after which Next does nothing.
     setStartId(m_pages->idOf(stepId));
     restart();

@@ -60,7 +60,7 @@ QList<Step> WizardPages::steps()
             const QList<Issue> missing = page->ownMissing();
             if (step.status.state == StepState::Complete && countIssues(missing).errors > 0)
                 step.status = {.summary = missing.first().message, .state = StepState::NotVisited};
-            step.isReachable = status.state != StepState::NotNeeded && isOpen(id);
+            step.isReachable = isOpen(id);
         }
         steps.append(step);
     }
@@ -78,7 +78,7 @@ int WizardPages::idOfField(const QString &where)
 bool WizardPages::isReachable(const QString &stepId)
 {
     const int id = idOf(stepId);
-    return id >= 0 && isNeeded(id) && isOpen(id);
+    return id >= 0 && isOpen(id);
 }
 
 bool WizardPages::isOpen(int id) const
