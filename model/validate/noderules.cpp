@@ -254,7 +254,7 @@ void homeWithBlank(const ClusterPlan &plan, qsizetype index, Issues &issues)
 void homeShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const qsizetype other = earlierNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
-        return !b.home.isEmpty() && a.ip == b.ip &&
+        return !b.home.isEmpty() && !b.ip.isEmpty() && a.ip == b.ip &&
                QDir::cleanPath(a.home) == QDir::cleanPath(b.home);
     });
     if (other < 0)

@@ -2,7 +2,9 @@
 
 #include "support/text.h"
 
+#include <QDir>
 #include <QRegularExpression>
+#include <QSet>
 
 namespace das {
 
@@ -102,6 +104,16 @@ bool isDatabaseName(QStringView name)
 {
     static const QRegularExpression pattern(u"\\A[A-Za-z0-9_$-]{1,64}\\z"_s);
     return matches(pattern, name);
+}
+
+bool haveDifferentHomes(const QList<NodePlan> &nodes)
+{
+    QSet<QString> homes;
+    for (const NodePlan &node : nodes) {
+        if (!node.home.isEmpty())
+            homes.insert(QDir::cleanPath(node.home));
+    }
+    return homes.size() > 1;
 }
 
 bool hasWideRecords(const ProductProfile &profile)

@@ -52,4 +52,9 @@ struct MariaDbDriverNeeds {
     QStringList options;               ///< that the URLs lack, as "key=value"
 };
 MariaDbDriverNeeds mariaDbDriverNeeds(const QVersionNumber &version, const QString &urlOptions);
+/// As the guides call Spark's link to the installation folder.
+inline constexpr QLatin1StringView kUsualLink{"/home/das_symlink"};
+/// Whether these nodes, as far as they have one, have more than one path of an installation folder.
+bool haveDifferentHomes(const QList<NodePlan> &nodes);
+
 } // namespace das

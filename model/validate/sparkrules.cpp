@@ -11,8 +11,6 @@ namespace das {
 
 namespace {
 
-const QLatin1StringView kUsualLink{"/home/das_symlink"};
-
 Fix useMasters(qsizetype count)
 {
     return {Text::tr("Use %1").arg(count),
@@ -61,12 +59,8 @@ void linkNotAbsolute(const RuleInput &input, Issues &issues)
 /// Only nodes with the analytics engine read it (facts: spark, settings).
 void linkMissing(const RuleInput &input, Issues &issues)
 {
-    QStringList homes;
-    for (const NodePlan &node : input.plan.nodesWith(Role::Analyzer))
-        if (!node.home.isEmpty())
-            homes.append(QDir::cleanPath(node.home));
-    homes.removeDuplicates();
-    if (homes.size() > 1 && input.plan.spark.symbolicLink.isEmpty())
+    if (haveDifferentHomes(input.plan.nodesWith(Role::Analyzer)) &&
+        input.plan.spark.symbolicLink.isEmpty())
         issues.add(u"spark/symbolicLink"_s,
                    Text::tr("The installation folders of the analyzers differ"),
                    Text::tr("Spark needs one path for all of them: a symbolic link."),

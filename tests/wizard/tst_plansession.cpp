@@ -171,10 +171,10 @@ private slots:
         change([](ClusterPlan &plan) { plan.nodes[0].ip = u"das1.example"_s; });
         QCOMPARE(first().hostName, u"das1.example"_s);
         change([](ClusterPlan &plan) { plan.nodes[0].id = u"intake"_s; });
-        QCOMPARE(first().home, u"/home/intake/wso2das-3.0.0"_s);
+        QCOMPARE(first().home, u"/opt/wso2das-3.0.0"_s);
         QCOMPARE(session.plan().deploymentSync.autoCommitNode, u"intake"_s);
         change([](ClusterPlan &plan) { plan.product = u"wso2das-3.1.0"_s; });
-        QCOMPARE(first().home, u"/home/intake/wso2das-3.1.0"_s);
+        QCOMPARE(first().home, u"/opt/wso2das-3.1.0"_s);
     }
 
     void derived_values_follow_after_the_plan_was_opened_again()
@@ -195,7 +195,7 @@ private slots:
             plan.nodes[1].ip = u"das2.example"_s;
         });
         QCOMPARE(session.plan().nodes[0].hostName, u"das1.example"_s);
-        QCOMPARE(session.plan().nodes[0].home, u"/home/receiver1/wso2das-3.0.0"_s); // it is there
+        QCOMPARE(session.plan().nodes[0].home, u"/opt/wso2das-3.0.0"_s);
         QCOMPARE(session.plan().nodes[1].hostName, u"own"_s);
 
         ClusterPlan other = session.plan();

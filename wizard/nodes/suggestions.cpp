@@ -163,7 +163,7 @@ void deriveNames(const ClusterPlan &plan, const NodePlan &neighbour, NodePlan &n
         node.database =
             freeName(countedUp(neighbour.database, 1), valuesOf(plan, &NodePlan::database));
     if (node.home.isEmpty())
-        node.home = folderCountedUp(neighbour.home, 1);
+        node.home = folderCountedUp(neighbour.home, 1); // the same, if it has no number
     node.like = neighbour.snapshot.isEmpty() ? neighbour.like : neighbour.id;
     deriveEmpty(plan, node); // a host name is never made up: other machines have it
 }

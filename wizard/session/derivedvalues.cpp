@@ -57,6 +57,12 @@ int mastersOf(const ClusterPlan &plan)
     return std::clamp(static_cast<int>(std::ranges::count_if(plan.nodes, isAnalyzer)), 1, 2);
 }
 
+/// Spark needs one path for all analyzers (facts: spark, symbolic link).
+QString linkOf(const ClusterPlan &plan)
+{
+    return haveDifferentHomes(plan.nodesWith(Role::Analyzer)) ? QString(kUsualLink) : QString();
+}
+
 /// Calls `use` with where each value of the cluster stands and what it is derived by; each may be
 /// derived from those before it.
 void visitClusterValues(const auto &use)
@@ -71,6 +77,8 @@ void visitClusterValues(const auto &use)
         [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNode; }, committerOf);
     use(
         [](auto &plan) -> auto & { return plan.spark.masterCount; }, mastersOf);
+    use(
+        [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, linkOf);
 }
 
 /// The same for the values of a node.
@@ -82,8 +90,8 @@ void visitNodeValues(const auto &use)
     });
     use(&NodePlan::managementHostName,
         [](const ClusterPlan & /*plan*/, const NodePlan &node) { return node.hostName; });
-    use(&NodePlan::home, [](const ClusterPlan &plan, const NodePlan &node) {
-        return node.id.isEmpty() ? QString() : u"/home/%1/%2"_s.arg(node.id, plan.product);
+    use(&NodePlan::home, [](const ClusterPlan &plan, const NodePlan & /*node*/) {
+        return u"/opt/"_s + plan.product;
     });
 }
 

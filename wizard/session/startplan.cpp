@@ -74,7 +74,6 @@ ClusterPlan startPlan(Pattern pattern, bool withSampleValues, const QString &pro
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind = sample.deploymentSync.kind;
-    plan.spark.symbolicLink = sample.spark.symbolicLink;
     if (pattern == Pattern::Custom)
         return plan;
     for (const NodePlan &node : sample.nodes) {
