@@ -30,11 +30,12 @@ void PlanFiles::open(const QString &path)
 {
     saveFirst([this, path] {
         const auto openFile = [this](const QString &file) {
-            if (const Result<> opened = m_session.open(file); !opened) {
-                m_dialogs->showError(tr("Cannot open the plan"), opened.error());
+            if (const Result<> read = m_session.open(file); !read) {
+                m_dialogs->showError(tr("Cannot open the plan"), read.error());
                 return;
             }
             noteFile();
+            emit opened();
         };
         if (path.isEmpty())
             m_dialogs->openFile(tr("Open plan"), planFilter(), u"plans"_s, openFile);

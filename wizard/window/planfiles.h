@@ -34,6 +34,10 @@ public:
     /// Of a window: a plan that is dropped there is opened.
     bool eventFilter(QObject *watched, QEvent *event) override;
 
+signals:
+    /// A plan was read from its file.
+    void opened();
+
 private:
     void saveThen(const std::function<void()> &then, bool askForFile);
     void noteFile();

@@ -47,6 +47,7 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     m_footer = new WizardFooter(*this);
     connect(m_footer, &WizardFooter::reasonClicked, this, &SetupWizard::focusCulprit);
     connect(m_footer, &WizardFooter::backClicked, this, [this] { goToNeighbour(false); });
+    connect(m_files, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
     connectPages();
     addWizardActions(*this, m_session);
@@ -112,6 +113,13 @@ void SetupWizard::goToField(const QString &where)
         return;
     if (goToStep(stepIds()[id]))
         m_pages->at(id)->focusWhere(where);
+}
+
+void SetupWizard::showOpenedPlan()
+{
+    const QList<NodePlan> &nodes = m_session.plan().nodes;
+    if (!nodes.isEmpty() && std::ranges::none_of(nodes, &QString::isEmpty, &NodePlan::ip))
+        goToStep(u"topology"_s);
 }
 
 void SetupWizard::setDialogs(Dialogs &dialogs)

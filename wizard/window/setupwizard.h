@@ -36,6 +36,8 @@ public:
     bool isReachable(const QString &stepId) const;
     /// Goes to the page that shows that key of the plan file and focuses its field.
     void goToField(const QString &where);
+    /// Goes to the drawing of a plan whose nodes are all entered.
+    void showOpenedPlan();
 
     /// In place of the desktop's dialogs; not owned.
     void setDialogs(Dialogs &dialogs);
