@@ -99,11 +99,13 @@ void addFull(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect)
 {
     const qreal x = rect.left() + kCardTextX;
     const qreal width = rect.width() - kCardTextX - kTextRight;
-    addHeadRow(diagram, card, rect, rect.top() + 15, {13, true, ColourRole::Text});
-    addText(diagram, card.boxId, clusterAddress(card.node), {{x, rect.top() + 33}, width},
+    const qreal top = rect.top() + (card.hasPortsOfAll ? 7 : 0);
+    addHeadRow(diagram, card, rect, top + 15, {13, true, ColourRole::Text});
+    addText(diagram, card.boxId, clusterAddress(card.node), {{x, top + 33}, width},
             {12, false, ColourRole::Text});
-    addText(diagram, card.boxId, portLine(card), {{x, rect.top() + 49.5}, width},
-            {11, false, ColourRole::Secondary});
+    if (!card.hasPortsOfAll)
+        addText(diagram, card.boxId, portLine(card), {{x, top + 49.5}, width},
+                {11, false, ColourRole::Secondary});
 }
 
 void addCompact(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect)

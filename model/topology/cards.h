@@ -35,6 +35,7 @@ struct NodeCard {
     ElementState state;
     int httpsPort = 0; ///< 0: not known
     bool commits = false;
+    bool hasPortsOfAll = false; ///< the frame shows them once
 };
 
 /// Draws the node with its top left corner at `at`.

@@ -132,6 +132,10 @@ QList<LaneContent> laneContents(const ClusterPlan &plan, const ProductProfile *p
     const QStringList boxIds = nodeBoxIds(plan);
     const Density density = densityFor(plan.nodes.size());
     const bool hasRepository = plan.deploymentSync.kind == SyncKind::Svn;
+    const bool areAlike =
+        profile != nullptr && std::ranges::all_of(plan.nodes, [&plan](const NodePlan &node) {
+            return node.portOffset == plan.nodes.first().portOffset;
+        });
     QList<LaneContent> contents;
     for (const TopologyLane &lane : topologyLanes(plan, ports)) {
         LaneContent content = contentOf(lane, plan, density);
@@ -143,7 +147,8 @@ QList<LaneContent> laneContents(const ClusterPlan &plan, const ProductProfile *p
             const bool isIssue = element.mark == Mark::Error || element.mark == Mark::Warning;
             if (density == Density::Tile && isIssue)
                 content.issues.append(static_cast<int>(content.cards.size()));
-            content.cards.append({node, i, boxIds[i], element, httpsPort(ports[i]), commits});
+            content.cards.append(
+                {node, i, boxIds[i], element, httpsPort(ports[i]), commits, areAlike});
         }
         std::ranges::stable_sort(content.issues, std::ranges::greater(),
                                  [&content](int card) { return content.cards[card].state.mark; });

@@ -85,8 +85,7 @@ constexpr std::array kPortLines{
     PortLine{Role::Analyzer,
              QT_TRANSLATE_NOOP("das", "Spark web UI %1"),
              {"spark.master.ui"_L1, "spark.ui"_L1}},
-    PortLine{
-        Role::Dashboard, QT_TRANSLATE_NOOP("das", "Dashboard users: HTTPS %1"), {"https"_L1, {}}}};
+    PortLine{Role::Dashboard, QT_TRANSLATE_NOOP("das", "Users: HTTPS %1"), {"https"_L1, {}}}};
 
 int portOf(const QList<EffectivePort> &ports, QLatin1StringView id)
 {

@@ -96,8 +96,9 @@ QString countText(const ClusterPlan &plan)
     return nodes + ", "_L1 + hazelcastText(plan);
 }
 
-void addFrame(TopologyDiagram &diagram, const ClusterPlan &plan, const QRectF &rect)
+void addFrame(TopologyDiagram &diagram, const Content &content, const QRectF &rect)
 {
+    const ClusterPlan &plan = content.plan;
     DiagramBox box;
     box.id = u"frame"_s;
     box.kind = BoxKind::Frame;
@@ -110,7 +111,9 @@ void addFrame(TopologyDiagram &diagram, const ClusterPlan &plan, const QRectF &r
 
     const qreal y = rect.top() + kFrameHead / 2 + 1;
     const qreal width = rect.width() - 2 * kFramePadding;
-    const QString right = countText(plan);
+    QString right = countText(plan);
+    if (!content.lanes.isEmpty() && content.lanes.first().cards.first().hasPortsOfAll)
+        right += u", HTTPS %1"_s.arg(content.lanes.first().cards.first().httpsPort);
     const QString left = Text::tr("Cluster %1").arg(plan.cluster.domain).trimmed();
     const qreal rightWidth = textWidth(right, kFrameText.pixelSize);
     addText(diagram, box.id, left,
@@ -137,7 +140,7 @@ QList<LaneEnd> addLanes(TopologyDiagram &diagram, const Content &content, const 
     return ends;
 }
 
-/// One line that explains the signs; part of every export. Returns its right end.
+/// One line that explains the signs that occur; part of every export. Returns its right end.
 qreal addLegend(TopologyDiagram &diagram, qreal y)
 {
     constexpr qreal kIcon = 13;
@@ -161,14 +164,23 @@ qreal addLegend(TopologyDiagram &diagram, qreal y)
         addText(diagram, {}, text, {{x, y}, width}, kLegendText);
         x += width * kUsual + kBetween;
     };
+    const auto occurs = [icons = diagram.icons](const QString &name) {
+        return std::ranges::find(icons, name, &DiagramIcon::name) != icons.end();
+    };
+    const auto addEntry = [&](const QString &text) { // of the icon that was just added
+        if (!occurs(diagram.icons.last().name))
+            return diagram.icons.removeLast();
+        x += kTextX;
+        addWords(text);
+    };
     for (const Entry &entry : marks) {
         addMark(diagram, {}, entry.mark, {x, y - kIcon / 2, kIcon, kIcon});
-        x += kTextX;
-        addWords(entry.text);
+        addEntry(entry.text);
     }
     addIcon(diagram, {}, u"commit"_s, {x, y - kIcon / 2, kIcon, kIcon});
-    x += kTextX;
-    addWords(commits);
+    addEntry(commits);
+    if (std::ranges::none_of(diagram.lines, &DiagramLine::dashed))
+        return x - kBetween;
     diagram.lines.append({{}, {{x, y}, {x + kDash, y}}, {}, ColourRole::Error, 1.6, true});
     x += kDash + kTextX - kIcon;
     addWords(unreachable);
@@ -206,7 +218,7 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     TopologyDiagram diagram;
     const qsizetype columns = columnsFor(content);
     const QRectF frame(0, 0, content.frameWidth(columns), content.frameHeight(columns));
-    addFrame(diagram, plan, frame);
+    addFrame(diagram, content, frame);
     LinkEnds ends{frame, addLanes(diagram, content, frame, columns), content.services, {}};
     ends.serviceRects =
         placeServices(content.services.size(), frame.right() + content.gap, frame.height());

@@ -268,14 +268,14 @@ private slots:
         const TopologyDiagram diagram = layout(sample());
         QCOMPARE(diagram.bounds.size(), QSizeF(908, 434)); // two columns, four lanes
         QVERIFY(hasText(diagram, u"frame"_s, u"Cluster wso2.qa.das.domain"_s));
-        QVERIFY(hasText(diagram, u"frame"_s, u"7 nodes, Cluster port 4000"_s));
+        QVERIFY(hasText(diagram, u"frame"_s, u"7 nodes, Cluster port 4000, HTTPS 9443"_s));
         QVERIFY(hasText(diagram, u"lane:receiver"_s, u"Receivers"_s));
         QVERIFY(hasText(diagram, u"lane:receiver"_s, u"Thrift 7611, 7711"_s));
         QVERIFY(hasText(diagram, u"lane:analyzer"_s, u"Spark web UI 8081, 4040"_s));
         QVERIFY(hasText(diagram, u"lane:indexer"_s, u"No additional ports"_s));
         QVERIFY(hasText(diagram, u"lane:dashboard"_s, u"Dashboard"_s));
         QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.168.48.205:4000"_s));
-        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"HTTPS 9443"_s));
+        QVERIFY(!hasText(diagram, u"node:receiver1"_s, u"HTTPS 9443"_s));
         QCOMPARE(iconAt(diagram, u"node:receiver1"_s), u"commit"_s);
         QVERIFY(hasText(diagram, u"service:mysql"_s, u"11 databases"_s));
         QVERIFY(hasText(diagram, u"service:hbase"_s, u"slave2"_s));

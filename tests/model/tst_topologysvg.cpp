@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(texts.value(0), u"orders-cluster"_s);
         QCOMPARE(texts.value(1),
                  u"WSO2 DAS 3.0.0, fully distributed, 7 nodes, 1 error, 2 warnings"_s);
-        QVERIFY(texts.contains(u"cannot be reached"_s));
+        QVERIFY(!texts.contains(u"cannot be reached"_s)); // the legend has only what is drawn
     }
 
     void origin_is_printed_only_when_given()
@@ -134,7 +134,9 @@ private slots:
 
     void icons_take_the_colours_of_the_drawing()
     {
-        const QByteArray svg = svgOf(sample());
+        TopologyState state;
+        state.elements[kDatabaseBox].mark = Mark::Passed;
+        const QByteArray svg = svgOf(sample(), state, u"a"_s);
         QVERIFY(!svg.contains("currentColor"));
         QVERIFY(svg.contains("M4.7 8.3l2.3 2.3 4.3-4.8")); // the tick of the legend
         QVERIFY(svg.contains("fill=\"#1a6b3c\""));
