@@ -136,6 +136,10 @@ function(das_add_gui_test path)
     das_add_test(${path} das_guitestsupport das_english ${ARGN})
 endfunction()
 
+# realcluster/run.py starts it, beside its hosts.
+das_add_gui_test(realcluster/firsthour LABELS gui slow)
+set_tests_properties(firsthour PROPERTIES DISABLED ON)
+
 das_add_gui_test(wizard/tst_changespage LABELS gui threads)
 das_add_gui_test(wizard/tst_advancedrows LABELS gui)
 das_add_gui_test(wizard/tst_connectionpanel LABELS gui)

@@ -12,7 +12,7 @@ import threading
 import time
 import zipfile
 
-from hosts import ACCOUNT, GATEWAY, HOME, Host, begin, run
+from hosts import ACCOUNT, GATEWAY, HOME, HOSTS_FILE, Host, begin, run
 
 BEGAN = time.monotonic()
 ROLES = {'node1': ('receiver', 'indexer', 'analyzer', 'dashboard'), 'node2': ('receiver', 'indexer', 'analyzer', 'dashboard'),
@@ -98,7 +98,7 @@ class Cluster:
         self.plan['pattern'] = 'custom'
         self.plan['source'] = str(pack)
         self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(self.jars.glob('mysql-*'))))
-        self.plan['databases']['metrics'] = {'type': 'h2'}  # the kernel has no script for it
+        self.plan['databases']['metrics'] = {'type': 'h2'}
         self.plan['deploymentSync'] = {'kind': 'none'}
         self.plan['spark']['symbolicLink'] = '/opt/das-link'
         self.change_account('das', 'first & <password>')
@@ -158,6 +158,24 @@ class Cluster:
             host.do(f'chown -R {ACCOUNT}: {HOME} && chmod 700 {HOME} && ln -sfn {HOME} /opt/das-link')
             host.do(f'cd {HOME} && setsid su -s /bin/sh {ACCOUNT} -c "sh bin/wso2server.sh start" >/dev/null 2>&1 </dev/null')
         wait_for(lambda: all(host.log.exists() for host in hosts), 120, 'all start')
+
+    def walk_in_the_window(self):
+        """With nothing but the pack, a key for SSH, a database user and two addresses."""
+        for host in self.hosts:
+            host.lose_everything()
+            (host.root / 'etc/hosts').write_text(HOSTS_FILE)
+        for name in set(run(*self.database.client, 'SHOW DATABASES').split()[1:]) - {'information_schema', 'mysql', 'performance_schema', 'sys'}:
+            run(*self.database.client, f'DROP DATABASE {name}')
+        self.change_account('wso2', 'first hour')
+        (self.folder / 'ssh_config').write_text(f'IdentityFile {self.folder}/key\nUserKnownHostsFile {self.folder}/known-to-the-window\n')
+        run('mount', '--bind', self.folder / 'ssh_config', '/etc/ssh/ssh_config')
+        tests = self.program.parent.parent / 'tests'  # its pictures go there too
+        done = subprocess.run([tests / 'firsthour'], cwd=tests, text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              env={'PATH': os.environ['PATH'], 'LC_ALL': 'C.UTF-8', 'QT_QPA_PLATFORM': 'offscreen',
+                                   'QTEST_FUNCTION_TIMEOUT': '900000', 'DBUS_SESSION_BUS_ADDRESS': 'disabled:', 'DAS_PACK': str(self.pack),
+                                   'DAS_DATABASE_HOST': GATEWAY, 'DAS_DATABASE_PASSWORD': self.password,
+                                   'DAS_ADDRESSES': '\n'.join(host.address for host in self.hosts[:2])})
+        expect('the window leads to a pair with four typed values', done.returncode == 0, done.stdout)
 
     def import_from(self, number):
         for host in self.hosts:

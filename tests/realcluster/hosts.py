@@ -88,7 +88,7 @@ class Host:
         """The process of its server, as this side counts them, or None."""
         for process in filter(str.isdigit, os.listdir('/proc')):
             try:
-                if f'-Dcarbon.home={HOME}\0'.encode() in Path(f'/proc/{process}/cmdline').read_bytes() and self.is_own(process):
+                if f'-Dcarbon.home={HOME}'.encode() in Path(f'/proc/{process}/cmdline').read_bytes() and self.is_own(process):
                     return int(process)
             except OSError:
                 pass  # it has ended

@@ -130,6 +130,7 @@ def main():
             pack.writestr(entry, data)
             if name == 'dbscripts/mysql.sql':
                 pack.writestr(TOP + 'dbscripts/mysql5.7.sql', data)
+        pack.writestr(TOP + 'dbscripts/metrics/mysql.sql', 'CREATE TABLE METRIC_COUNTER (ID BIGINT PRIMARY KEY);\n')  # nothing here measures
         for name, path in files.items():
             pack.write(path, TOP + name)
 

@@ -153,8 +153,14 @@ def nodes_like_their_peer():
     expect('then nothing is left to do', cluster.servers() == before and OWN_FILE in third.configuration())
 
 
+def first_hour():
+    cluster.walk_in_the_window()
+    logs = [host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log' for host in cluster.hosts[:2]]
+    expect('both servers say so', all('WSO2 Carbon started in' in log.read_text() and 'Member joined' in log.read_text() for log in logs))
+
+
 STEPS = (first_deployment, synchronized_artifact, nothing_to_do, changed_value, lost_connection, added_node,
-         server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer)
+         server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer, first_hour)
 try:
     for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or STEPS:
         say('', step.__name__.replace('_', ' '))

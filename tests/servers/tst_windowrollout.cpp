@@ -65,7 +65,7 @@ class TestWindowRollout : public QObject {
         m_typist->person().press(key, modifiers);
     }
 
-    /// All that is in /home of the computers, but for what a server writes for itself.
+    /// All that is in /opt of the computers, but for what a server writes for itself.
     test::Tree homes() const
     {
         test::Tree tree = test::treeOf(path(u"computers"_s));
@@ -87,7 +87,7 @@ class TestWindowRollout : public QObject {
         const ClusterPlan packs = test::samplePlanWithHomes(m_folder.path());
         for (const NodePlan &node : samplePlan(Pattern::FullyDistributed, packs.product).nodes) {
             const QString home = path(u"computers/"_s + node.id);
-            const QString pack = home + node.home.mid(u"/home"_s.size());
+            const QString pack = home + u'/' + packs.product;
             QVERIFY(QDir().mkpath(QFileInfo(pack).path()));
             QVERIFY(QDir().rename(packs.node(node.id)->home, pack));
             QVERIFY(test::OwnNetwork::addAddress(node.ip.toLatin1()));

@@ -35,7 +35,7 @@ bool SshServer::start(const QString &publicKeyFile, const SshComputer &computer)
               "JAVA_HOME=" + computer.javaHome.toUtf8());
     QFile::copy(u"/etc/hosts"_s, m_process.path(u"hosts"_s));
     const QString begin =
-        u"mount --bind \"$0\" /home && mount --bind hosts /etc/hosts && exec \"$@\""_s;
+        u"mount --bind \"$0\" /opt && mount --bind hosts /etc/hosts && exec \"$@\""_s;
     return m_process.start(
         u"unshare"_s,
         QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, begin, computer.home, findProgram(u"sshd"_s)} +

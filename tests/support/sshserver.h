@@ -7,7 +7,7 @@ namespace das::test {
 /// What makes a server a computer of its own.
 struct SshComputer {
     QString address;  ///< where it listens too, at the port of SSH
-    QString home;     ///< the folder that is /home there
+    QString home;     ///< the folder that is /opt there
     QString javaHome; ///< JAVA_HOME of those who sign in
 };
 

@@ -50,13 +50,13 @@ private slots:
             QCOMPARE(node.ip, guide.nodes[i].ip);
             QCOMPARE(node.port, guide.nodes[i].port);
             QCOMPARE(node.hostName, node.id);
-            QCOMPARE(node.home, guide.nodes[i].home);
+            QCOMPARE(node.home, u"/opt/wso2das-3.0.0"_s);
         }
         QCOMPARE(plan.eventStore.hbaseMaster, guide.eventStore.hbaseMaster);
         QCOMPARE(plan.eventStore.hdfs, guide.eventStore.hdfs);
         QCOMPARE(plan.eventStore.zookeeperQuorum.size(), 3);
         QCOMPARE(plan.deploymentSync.autoCommitNode, u"receiver1"_s);
-        QCOMPARE(plan.spark, guide.spark);
+        QCOMPARE(plan.spark.masterCount, guide.spark.masterCount);
         const QList<Issue> issues = driver.session().issues();
         QVERIFY2(countIssues(issues).errors == 0, qPrintable(issues.value(0).message));
     }

@@ -1,0 +1,91 @@
+#include "session/plansession.h"
+#include "support/typist.h"
+
+#include <QAbstractButton>
+#include <QLabel>
+#include <QSettings>
+
+using namespace Qt::StringLiterals;
+
+namespace das {
+
+namespace {
+
+constexpr int kMaxTyped = 4;
+constexpr int kDeploying = 600'000; ///< ms, on a busy machine
+
+} // namespace
+
+/// From the first start to a pair of real servers, in the window alone. run.py provides the hosts,
+/// and tells in the environment what the person knows of them.
+class FirstHour : public QObject {
+    Q_OBJECT
+
+    test::Typist m_typist;
+    bool m_hasFailed = false;
+
+    test::WizardDriver &driver() { return m_typist.person().driver(); }
+    QString text(const QString &label) { return driver().find<QLabel>(label)->text(); }
+    QString headline() { return text(u"writeHeadline"_s); }
+
+private slots:
+    void init() { QVERIFY(!m_hasFailed); }
+
+    void cleanup()
+    {
+        m_hasFailed = QTest::currentTestFailed();
+        driver().shot(u"firsthour-"_s + QLatin1StringView(QTest::currentTestFunction()));
+    }
+
+    void four_values_make_the_plan()
+    {
+        QSettings().clear(); // no way to deploy was ever chosen
+        m_typist.enter(qEnvironmentVariable("DAS_PACK"));
+        m_typist.person().press(Qt::Key_M, Qt::AltModifier);
+        QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
+        m_typist.goOnTo(u"databases"_s);
+        m_typist.enter(qEnvironmentVariable("DAS_DATABASE_HOST"));
+        m_typist.tabTo(u"mysqlPasswordEdit"_s);
+        m_typist.enter(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
+        m_typist.person().click(u"downloadJarsButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
+                                 test::kComputing);
+        m_typist.goOnTo(u"nodes"_s);
+        m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
+        m_typist.person().press(Qt::Key_Return);
+        m_typist.goOnTo(u"deployment-synchronizer"_s);
+        m_typist.person().press(Qt::Key_O, Qt::AltModifier); // "None"
+        m_typist.goOnTo(u"write"_s);
+        QCOMPARE(m_typist.typed(), kMaxTyped);
+    }
+
+    void empty_hosts_are_ready()
+    {
+        m_typist.person().click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s, test::kComputing);
+        m_typist.person().click(u"writeRemedyButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s, test::kComputing);
+    }
+
+    void the_pair_runs()
+    {
+        QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
+        driver().next();
+        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isHeld(), kDeploying);
+        QCOMPARE(headline(), u"2 nodes have joined the cluster"_s);
+        QVERIFY(driver().find(u"openConsoleButton"_s)->isVisible());
+    }
+
+    void their_logs_are_fetched()
+    {
+        m_typist.goOnTo(u"verify"_s);
+        // It also tells of Spark, which this pack lacks.
+        QTRY_VERIFY_WITH_TIMEOUT(text(u"verifyDetail"_s).startsWith(u"All 2 nodes have joined"_s),
+                                 test::kComputing);
+    }
+};
+
+} // namespace das
+
+QTEST_MAIN(das::FirstHour)
+#include "firsthour.moc"
