@@ -519,10 +519,6 @@
         <translation>مستخدم Subversion</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>SvnUrlAppendTenantId في مزامن النشر</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>استخدام Secure Vault</translation>
     </message>
@@ -2559,10 +2555,6 @@
         <translation>صفحات Spark %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>المستخدمون: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>تختلف المنافذ بحسب الإزاحة</translation>
     </message>
@@ -3312,18 +3304,6 @@
         <translation>ستحصل كل عقدة على هذه الإعدادات ما لم تغيّرها الخطة.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>SVNKit في %1</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>Trilead في %1</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1: لا يوجد عميل Subversion: %2 مفقود</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>بدونه يبدأ الخادم، ويسجّل خطأ واحدًا، ولا يزامن شيئًا.</translation>
     </message>
@@ -3682,14 +3662,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>لم يُحدَّد عميل Subversion</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>ملف jar الخاص بـ %1 ليس بينها</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>يعمل SVNKit مع وجود Trilead بجانبه.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5259,20 +5231,8 @@
         <translation>%1 ليس OSGi bundle: تتجاهله الخوادم</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>استخدم حزمة SVNKit من WSO2 لا SVNKit العامة.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>نزّل %1 من Maven Central (%2) وحدّده</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>نزّل %1، وهو OSGi bundle من WSO2 يحيل إليه دليلها لإعداد العنقود، ونزّل %2، وحدّدهما معًا</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>استخدم %1 و%2</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5571,26 +5531,6 @@
         <translation>خادم البريد</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>العنوان</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>منفذ العنقود</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>إزاحة المنافذ</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>اسم المضيف</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>اسم مضيف الإدارة</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>كل العقد (%1)</translation>
     </message>
@@ -5637,10 +5577,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>سجل Registry الموصول للإعداد (config)</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>«%1» غير مدعوم بعد؛ استخدم «%2»</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6389,10 +6325,6 @@
         <translation>لا يوجد في %1 برنامج تشغيل %2</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1: لا يوجد عميل Subversion: %2 مفقود</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>أدخل المسار الكامل</translation>
     </message>
@@ -6792,10 +6724,6 @@
         <translation>المجموع الاختباري للتنزيل خاطئ</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>غير متاح عبر Maven</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>Maven غير مثبّت على هذا الحاسوب</translation>
     </message>
@@ -7066,6 +6994,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 على مضيف آخر هو %2؛ انشر عبر SSH أو أنشئ رزمًا</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>أدخل حجم كومة مثل 4g أو 2048m</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>لا تبدأ Java بأقل من %1؛ أدخل حجم كومة أكبر</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>مكتبات عميل SVN، كما يصف README.md في كل رزمة</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>استخدام مجلد لكل مستأجر</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>الخا&amp;دم</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>ما توجد فيه قواعد البيانات. يتبعه عنوان URL وبرنامج التشغيل والأسماء والأوامر.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>ال&amp;مضيف</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>جهاز خادم قاعدة البيانات، في عنوان URL لكل مصدر بيانات. يجب أن تصل إليه كل عقدة بهذا الاسم: مع localhost ستبحث كل منها عن خادم لديها. عند وجود عدة مضيفين لتجاوز الأعطال، تُكتب متتالية وبينها فواصل.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>المن&amp;فذ</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>منفذ خادم قاعدة البيانات، في عناوين URL نفسها.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>المست&amp;خدم</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>يحتاج إلى كل الصلاحيات على قواعد البيانات هذه من كل عقدة.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>الخدم&amp;ة</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>الخدمة التي يعرفها مستمع (listener) الخادم، في كل عنوان URL. يُكتب SID بالصيغة :SID.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>الم&amp;ثيل</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>مثيل مسمّى من SQL Server، في كل عنوان URL بدل المنفذ. اتركه فارغًا لاستخدام المثيل الموجود على ذلك المنفذ.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>عن&amp;وان URL</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>عنوان JDBC URL لكل مصدر بيانات، مع خيارات برنامج التشغيل. لا مكان فيه لكلمة مرور.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>&amp;قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>قاعدة بيانات الأحداث، في عنوان URL لمصدر البيانات WSO2_ANALYTICS_EVENT_STORE_DB في analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase m&amp;aster</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>اسم HBase master ومنفذه: hbase.master في analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>المنفذ على كل هؤلاء المضيفين، عادةً 2181. يضبط hbase.zookeeper.property.clientPort في analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>HDFS NameNod&amp;e</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs:// ثم اسم NameNode ومنفذه: fs.default.name في analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>م&amp;جلد البيانات</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>الخاصية dfs.data.dir في analytics-datasources.xml: حيث تحفظ أجهزة Hadoop نصيبها من HDFS، كما في إعداداتها.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>عنوان &amp;URL للمستودع</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>SvnUrl في carbon.xml على كل عقدة. العقدة التي لا تصل إليه لا تحصل على شيء مما يُنشر.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>المست&amp;خدم</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>SvnUser في carbon.xml على كل عقدة. إذا لم تكن له صلاحية الكتابة فلن يُودَع شيء.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>إ&amp;لحاق معرّف المستأجر بعنوان URL</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>SvnUrlAppendTenantId في carbon.xml على كل عقدة. بدونه يتشارك كل المستأجرين مجلدًا واحدًا، فتختلط عناصر النشر الخاصة بهم.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>العق&amp;دة المودِعة</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>AutoCommit في carbon.xml: مفعّل لهذه العقدة ومعطّل لكل العقد الأخرى. انشر هنا فقط؛ ما يُنشر على عقدة أخرى يبقى عليها.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;نطاق العنقود</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>نطاق العنقود في axis2.xml على كل عقدة. العقدة ذات النطاق المختلف تبدأ، لكنها لا تنضم أبدًا.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>حفظ كلمات المرور في Secure &amp;Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>توضع في ملفات الإعداد أسماء مستعارة بدل كلمات المرور. لا يستطيع خادم العقدة قراءتها قبل تشغيل ciphertool.sh عليها.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;رؤساء Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count في spark-defaults.conf على المحلِّلات. ينتظر Spark حتى يعمل هذا العدد من المحلِّلات: إذا كان العدد أكبر مما يجب فلن يبدأ أبدًا.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>الرابط الر&amp;مزي</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link في spark-defaults.conf على المحلِّلات. إذا كان الرابط مفقودًا أو يؤدي إلى موضع آخر، فلن يجد Spark مكتبات الخادم. اتركه فارغًا إذا كان لكل مجلدات التثبيت المسار نفسه.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>&amp;حفظ حالة معالجة الأحداث</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>يضبط الحفظ في event-processor.xml للمستقبِلات. لا يحذف الخادم أبدًا ملفاته في cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>العقدة</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>اسم قصير مثل receiver1. تُسمّى به الرزمة والعقدة في كل قائمة؛ ولا يرد في أي ملف من ملفات المنتج.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>العنوان</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>localMemberHost في axis2.xml، وسطر في قائمة الأعضاء على كل العقد الأخرى. مع localhost أو عنوان لا تصل إليه العقد الأخرى تبقى العقدة وحدها.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>منفذ العنقود</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>localMemberPort في axis2.xml؛ لا تنقله الإزاحة. يجب أن يكون مفتوحًا بين كل العقد، وتحتاج عقدتان على العنوان نفسه إلى منفذين مختلفين.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>إزاحة المنافذ</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>Offset في carbon.xml، وتُضاف إلى منافذ الخادم. تحتاج العقد التي على جهاز واحد إلى إزاحات لا يتعارض معها منفذان؛ وإلا فلن تعمل العقدة الثانية.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>حجم الكومة</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>يضبط -Xmx في wso2server.sh، مثل 4g أو 2048m. اتركه فارغًا للإبقاء على الحجم الحالي.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>اسم المضيف</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>HostName في carbon.xml: الاسم الوارد في الروابط التي يتلقاها المستخدمون والعملاء. إذا لم يتحول إلى عنوان فلن تؤدي الروابط إلى شيء.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>اسم مضيف الإدارة</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>MgtHostName في carbon.xml: اسم وحدة تحكم الإدارة.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>قاعدة البيانات</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>سجل Registry الخاص بالعقدة: WSO2_CARBON_DB في master-datasources.xml. إذا استخدمت عقدتان قاعدة بيانات واحدة أفسدت كل منهما سجل الأخرى. ولا تُستخدم ما دامت صفحة «قواعد البيانات» تُبقي كل سجل في مجلد تثبيته.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>مجلد التثبيت</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>المجلد على العقدة الذي يحتوي على حزمة المنتج بعد فكها (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>مصدر الإعدادات</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>لعقدة جديدة أو مفقودة: العقدة التي تأخذ منها الإعدادات ومخازن المفاتيح وملفات jar.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>المستخدمون: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>احصل عليها عبر &quot;تنزيل ملفات jar&quot; أو عبر bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>استخدام مكتبات عميل SVN في %1</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>حجم الكومة في %1 غير صالح: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>تحتاج Java إلى 256m على الأقل لبدء الخادم.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1: مكتبات عميل SVN مطلوبة</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1: مكتبات عميل SVN مطلوبة</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>يستقبل الأحداث ويخزّنها؛ يُشغَّل بالخيار -receiverNode.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>يجعل الأحداث المخزّنة قابلة للبحث؛ يُشغَّل بالخيار -indexerNode.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>يشغّل سكربتات Spark؛ يُشغَّل بالخيار -analyzerNode.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>تعرض النتائج على المستخدمين.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>منفذ وحدة تحكم الإدارة، محسوبًا من الإزاحة.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>«%1» ليس عددًا</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 قيمة محسوبة</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>«%1» ليس نعم ولا لا</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7168,80 +7420,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;نطاق العنقود</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>تغيير نطاق العنقود</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>نطاق العنقود في axis2.xml على كل عقدة. العقدة ذات النطاق المختلف تبدأ، لكنها لا تنضم أبدًا.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>لا تنضم العقد إلا إلى أعضاء من النطاق نفسه.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;رؤساء Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>تغيير رؤساء Spark</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count في spark-defaults.conf على المحلِّلات. ينتظر Spark حتى يعمل هذا العدد من المحلِّلات: إذا كان العدد أكبر مما يجب فلن يبدأ أبدًا.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>يعمل واحد، ويتولى الآخر عنه. إذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>الرابط الر&amp;مزي</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>تغيير الرابط الرمزي</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link في spark-defaults.conf على المحلِّلات. إذا كان الرابط مفقودًا أو يؤدي إلى موضع آخر، فلن يجد Spark مكتبات الخادم. اتركه فارغًا إذا كان لكل مجلدات التثبيت المسار نفسه.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>المسار نفسه على كل عقدة، ويشير كل منها إلى مجلد تثبيتها.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;حفظ حالة معالجة الأحداث</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>اختيار حفظ الحالة</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>يضبط الحفظ في event-processor.xml للمستقبِلات. لا يحذف الخادم أبدًا ملفاته في cep_persistence.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>في وضع HA تستأنف المستقبِلات استعلاماتها بعد إعادة التشغيل.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>حفظ كلمات المرور في Secure &amp;Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>اختيار Secure Vault</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>توضع في ملفات الإعداد أسماء مستعارة بدل كلمات المرور. لا يستطيع خادم العقدة قراءتها قبل تشغيل ciphertool.sh عليها.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7645,6 +7837,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>تحتاج العقد أيضًا إلى %1.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>كل ملف zip يضبط عقدة واحدة. فك ضغطه عليها واتبع das-setup/README.md.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>ترتيب الخطوات موجود في cluster/RUNBOOK.md.</translation>
     </message>
 </context>
 <context>
@@ -8183,18 +8383,6 @@ before: %2</source>
         <translation>قواعد البيانات</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>ال&amp;مضيف</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>المن&amp;فذ</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>المست&amp;خدم</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>&amp;كلمة المرور</translation>
     </message>
@@ -8236,14 +8424,6 @@ before: %2</source>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>يجري إنشاء قواعد البيانات. يمكنك متابعة العمل.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>الخا&amp;دم</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>الخدم&amp;ة</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8357,6 +8537,17 @@ before: %2</source>
     <message>
         <source>The test changes nothing.</source>
         <translation>لا يغيّر الاختبار شيئًا.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>لم تُنشأ أي قاعدة بيانات.</numerusform>
+            <numerusform>أُنشئت قاعدة بيانات واحدة.</numerusform>
+            <numerusform>أُنشئت قاعدتا بيانات.</numerusform>
+            <numerusform>أُنشئت %n قواعد بيانات.</numerusform>
+            <numerusform>أُنشئت %n قاعدة بيانات.</numerusform>
+            <numerusform>أُنشئت %n قاعدة بيانات.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8579,34 +8770,6 @@ before: %2</source>
         <translation>&amp;بلا</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>يجب نشر كل عنصر على كل عقدة يدويًا.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>عنوان &amp;URL للمستودع</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>تغيير عنوان URL للمستودع</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>إ&amp;لحاق معرّف المستأجر بعنوان URL</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>تغيير معرّف المستأجر في عنوان URL</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>المست&amp;خدم</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>تغيير مستخدم المستودع</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>&amp;كلمة المرور</translation>
     </message>
@@ -8643,18 +8806,6 @@ before: %2</source>
         <translation>مكتبة عميل SVN جديدة</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl في carbon.xml على كل عقدة. العقدة التي لا تصل إليه لا تحصل على شيء مما يُنشر.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId في carbon.xml على كل عقدة. بدونه يتشارك كل المستأجرين مجلدًا واحدًا، فتختلط عناصر النشر الخاصة بهم.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser في carbon.xml على كل عقدة. إذا لم تكن له صلاحية الكتابة فلن يُودَع شيء.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>مكتبات عميل SVN</translation>
     </message>
@@ -8675,16 +8826,8 @@ before: %2</source>
         <translation>إزالة مكتبة عميل SVN</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>العق&amp;دة المودِعة</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>تغيير العقدة المودِعة</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit في carbon.xml: مفعّل لهذه العقدة ومعطّل لكل العقد الأخرى. انشر هنا فقط؛ ما يُنشر على عقدة أخرى يبقى عليها.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>يكفي للبداية: تنشر كل عنصر على كل عقدة بنفسك.</translation>
     </message>
 </context>
 <context>
@@ -8873,46 +9016,6 @@ before: %2</source>
         <translation>تغيير نصاب ZooKeeper</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>المن&amp;فذ</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>تغيير منفذ ZooKeeper</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase m&amp;aster</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>تغيير HBase master</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS NameNod&amp;e</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>تغيير عنوان HDFS</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>م&amp;جلد البيانات</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>تغيير مجلد بيانات HDFS</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>&amp;قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>تغيير قاعدة بيانات مخزن الأحداث</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>لم يُكتب شيء.</translation>
     </message>
@@ -8925,32 +9028,12 @@ before: %2</source>
         <translation>يضبط hbase.zookeeper.quorum في analytics-datasources.xml. افصل المضيفين بفواصل.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>المنفذ على كل هؤلاء المضيفين، عادةً 2181. يضبط hbase.zookeeper.property.clientPort في analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>اسم HBase master ومنفذه: hbase.master في analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs:// ثم اسم NameNode ومنفذه: fs.default.name في analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>قاعدة بيانات الأحداث، في عنوان URL لمصدر البيانات WSO2_ANALYTICS_EVENT_STORE_DB في analytics-datasources.xml.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase لأحجام الأحداث الكبيرة ويحتاج إلى عنقود Hadoop عامل؛ يجيب مضيفوه بأسماء يجب أن تحوّلها كل عقدة إلى عناوين. يكفي %1 لاختبار أو لأحداث قليلة.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>تشترك فيها كل العقد. تنشئ الخوادم جداولها عند التشغيل الأول.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>الخاصية dfs.data.dir في analytics-datasources.xml: حيث تحفظ أجهزة Hadoop نصيبها من HDFS، كما في إعداداتها.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -9017,6 +9100,13 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>حُفظ ما أُفسح به المكان، مع ~ في نهاية اسمه.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>تغيير %1</translation>
     </message>
 </context>
 <context>
@@ -10124,133 +10214,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>ف&amp;حص العقد</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>مستقبِل</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>مفهرِس</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>محلِّل</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>لوحة معلومات</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>العنوان</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>منفذ العنقود</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>إزاحة المنافذ</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>اسم المضيف</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>اسم مضيف الإدارة</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>مجلد التثبيت</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>«%1» ليس عددًا</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 قيمة محسوبة</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>«%1» ليس نعم ولا لا</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>اسم قصير مثل receiver1. تُسمّى به الرزمة والعقدة في كل قائمة؛ ولا يرد في أي ملف من ملفات المنتج.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>يستقبل الأحداث ويخزّنها؛ يُشغَّل بالخيار -receiverNode.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>يجعل الأحداث المخزّنة قابلة للبحث؛ يُشغَّل بالخيار -indexerNode.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>يشغّل سكربتات Spark؛ يُشغَّل بالخيار -analyzerNode.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>تعرض النتائج على المستخدمين.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost في axis2.xml، وسطر في قائمة الأعضاء على كل العقد الأخرى. مع localhost أو عنوان لا تصل إليه العقد الأخرى تبقى العقدة وحدها.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort في axis2.xml؛ لا تنقله الإزاحة. يجب أن يكون مفتوحًا بين كل العقد، وتحتاج عقدتان على العنوان نفسه إلى منفذين مختلفين.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset في carbon.xml، وتُضاف إلى منافذ الخادم. تحتاج العقد التي على جهاز واحد إلى إزاحات لا يتعارض معها منفذان؛ وإلا فلن تعمل العقدة الثانية.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>منفذ وحدة تحكم الإدارة، محسوبًا من الإزاحة.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName في carbon.xml: الاسم الوارد في الروابط التي يتلقاها المستخدمون والعملاء. إذا لم يتحول إلى عنوان فلن تؤدي الروابط إلى شيء.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName في carbon.xml: اسم وحدة تحكم الإدارة.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>المجلد على العقدة الذي يحتوي على حزمة المنتج بعد فكها (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>سجل Registry الخاص بالعقدة: WSO2_CARBON_DB في master-datasources.xml. إذا استخدمت عقدتان قاعدة بيانات واحدة أفسدت كل منهما سجل الأخرى. ولا تُستخدم ما دامت صفحة «قواعد البيانات» تُبقي كل سجل في مجلد تثبيته.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>مصدر الإعدادات</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>لعقدة جديدة أو مفقودة: العقدة التي تأخذ منها الإعدادات ومخازن المفاتيح وملفات jar.</translation>
     </message>
 </context>
 <context>
@@ -11388,6 +11351,17 @@ before: %2</source>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>لم يتغير شيء. إذا كان شخص ينشر الآن فانتظر. وإلا يمكن لهذا النشر أن يحل محله.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>بقي أقل من دقيقة.</numerusform>
+            <numerusform>بقي نحو دقيقة واحدة.</numerusform>
+            <numerusform>بقي نحو دقيقتين.</numerusform>
+            <numerusform>بقي نحو %n دقائق.</numerusform>
+            <numerusform>بقي نحو %n دقيقة.</numerusform>
+            <numerusform>بقي نحو %n دقيقة.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11486,14 +11460,6 @@ before: %2</source>
         <translation>&lt;database&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>تغيير نوع الخادم</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>ما توجد فيه قواعد البيانات. يتبعه عنوان URL وبرنامج التشغيل والأسماء والأوامر.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>اختيار &amp;برنامج التشغيل...</translation>
     </message>
@@ -11502,64 +11468,8 @@ before: %2</source>
         <translation>ملف jar لبرنامج تشغيل JDBC، ولا تحتوي عليه أي حزمة. يوضع في كل مجلد تثبيت.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>تغيير مضيف قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>جهاز خادم قاعدة البيانات، في عنوان URL لكل مصدر بيانات. يجب أن تصل إليه كل عقدة بهذا الاسم: مع localhost ستبحث كل منها عن خادم لديها. عند وجود عدة مضيفين لتجاوز الأعطال، تُكتب متتالية وبينها فواصل.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>تغيير منفذ قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>منفذ خادم قاعدة البيانات، في عناوين URL نفسها.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>تغيير الخدمة</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>الخدمة التي يعرفها مستمع (listener) الخادم، في كل عنوان URL. يُكتب SID بالصيغة :SID.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>الم&amp;ثيل</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>تغيير المثيل</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>مثيل مسمّى من SQL Server، في كل عنوان URL بدل المنفذ. اتركه فارغًا لاستخدام المثيل الموجود على ذلك المنفذ.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>عن&amp;وان URL</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>تغيير عنوان URL</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>عنوان JDBC URL لكل مصدر بيانات، مع خيارات برنامج التشغيل. لا مكان فيه لكلمة مرور.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>استخدام المضيف والمنف&amp;ذ</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>تغيير مستخدم قاعدة البيانات</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>يحتاج إلى كل الصلاحيات على قواعد البيانات هذه من كل عقدة.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12721,6 +12631,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>يكتب السجلات الموجودة من قبل دفعة واحدة، بدءًا من PostgreSQL 9.5</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>أقصى ذاكرة يمكن أن يستخدمها الخادم</translation>
     </message>
 </context>
 </TS>

@@ -515,10 +515,6 @@
         <translation>der Subversion-Benutzer</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>SvnUrlAppendTenantId des Deployment Synchronizers</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>die Verwendung von Secure Vault</translation>
     </message>
@@ -2555,10 +2551,6 @@
         <translation>Spark-Web-UI %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>Benutzer: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>Ports je nach Offset</translation>
     </message>
@@ -3308,18 +3300,6 @@
         <translation>Jeder Knoten bekäme diese Einstellungen, sofern der Plan sie nicht ändert.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>SVNKit in %1</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>Trilead in %1</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1 hat keinen Subversion-Client: %2 fehlt</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>Ohne ihn startet der Server, meldet einen Fehler im Log und synchronisiert nichts.</translation>
     </message>
@@ -3678,14 +3658,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>Es ist kein Subversion-Client angegeben</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>Die JAR-Datei %1 ist nicht dabei</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit braucht Trilead neben sich.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5251,20 +5223,8 @@
         <translation>%1 ist kein OSGi-Bundle: Die Server lassen es weg</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>Verwenden Sie das SVNKit-Bundle von WSO2, nicht das öffentliche SVNKit.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>Laden Sie %1 von Maven Central (%2) herunter, und geben Sie die Datei an</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>Laden Sie %1, das WSO2-eigene Bundle, auf das die Clustering-Anleitung verweist, und %2 herunter, und geben Sie beide an</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>Verwenden Sie %1 und %2</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5563,26 +5523,6 @@
         <translation>der Mailserver</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>die Adresse</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>der Cluster-Port</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>der Port-Offset</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>der Hostname</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>der Management-Hostname</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>alle %1</translation>
     </message>
@@ -5629,10 +5569,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>die eingebundene Konfigurations-Registry</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>„%1“ wird noch nicht unterstützt; verwenden Sie „%2“</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6373,10 +6309,6 @@
         <translation>%1 haben keinen %2-Treiber</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1 haben keinen Subversion-Client: %2 fehlt</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>Geben Sie den ganzen Pfad ein</translation>
     </message>
@@ -6772,10 +6704,6 @@
         <translation>Der Download hat eine falsche Prüfsumme</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>Nicht über Maven erhältlich</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>Maven ist auf diesem Computer nicht installiert</translation>
     </message>
@@ -7042,6 +6970,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 liegt auf einem anderen Host, %2; stellen Sie über SSH bereit, oder erstellen Sie Bundles</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>Geben Sie eine Heap-Größe wie 4g oder 2048m ein</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>Java startet nicht mit weniger als %1; geben Sie eine größere Heap-Größe ein</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>SVN-Clientbibliotheken, wie in README.md jedes Bundles beschrieben</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>die Verwendung eines Ordners je Mandant</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>&amp;Server</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>Worin die Datenbanken liegen. URL, Treiber, Namen und Anweisungen richten sich danach.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>&amp;Host</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>Der Rechner des Datenbankservers, in der URL jeder Datenquelle. Jeder Knoten muss ihn unter diesem Namen erreichen: Mit localhost würde jeder einen eigenen Server suchen. Mehrere für die Ausfallsicherung stehen hintereinander, durch Kommas getrennt.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>P&amp;ort</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>Der Port des Datenbankservers, in denselben URLs.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>Ben&amp;utzer</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>Braucht alle Rechte an diesen Datenbanken, von jedem Knoten aus.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>&amp;Dienst</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>Der Dienst, den der Listener des Servers kennt, in jeder URL. Eine SID wird als :SID geschrieben.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>Insta&amp;nz</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>Eine benannte Instanz von SQL Server, in jeder URL anstelle des Ports. Lassen Sie das Feld leer für die an diesem Port.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>UR&amp;L</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>Die JDBC-URL jeder Datenquelle, mit den Optionen des Treibers. Ein Passwort gehört nicht hinein.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>Datenban&amp;k</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>Die Datenbank der Events, in der URL von WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase-Ma&amp;ster</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>Name und Port des Masters: hbase.master in analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>Der Port auf all diesen Hosts, üblicherweise 2181. Setzt hbase.zookeeper.property.clientPort in analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>HDFS-&amp;NameNode</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs://, Name und Port des NameNode: fs.default.name in analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>&amp;Datenordner</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>dfs.data.dir in analytics-datasources.xml: wo die Hadoop-Rechner ihren Teil von HDFS ablegen, wie es in deren eigener Konfiguration steht.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>Repository-U&amp;RL</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>SvnUrl in der carbon.xml jedes Knotens. Ein Knoten, der sie nicht erreicht, erhält nichts von dem, was bereitgestellt wird.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>Ben&amp;utzer</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>SvnUser in der carbon.xml jedes Knotens. Ohne Schreibrecht wird nichts committet.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>&amp;Mandanten-ID an die URL anhängen</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>SvnUrlAppendTenantId in der carbon.xml jedes Knotens. Sonst teilen sich alle Mandanten einen Ordner, und ihre Artefakte vermischen sich.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>Committen&amp;der Knoten</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>AutoCommit in carbon.xml: für diesen Knoten ein, für alle anderen aus. Stellen Sie nur hier bereit; was auf einem anderen Knoten bereitgestellt wird, bleibt dort.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>Cluster-&amp;Domain</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>Die Domain des Clusters in der axis2.xml jedes Knotens. Ein Knoten mit einer anderen startet, tritt aber nie bei.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Passwörter verschlüsseln (Secure &amp;Vault)</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Führen Sie ciphertool.sh auf jedem Knoten vor dem ersten Start aus.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark-&amp;Master</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count in der spark-defaults.conf der Analyzer. Spark wartet, bis so viele Analyzer laufen: Mit einer zu hohen Zahl startet es nie.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>Symbolischer &amp;Link</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link in der spark-defaults.conf der Analyzer. Wo der Link fehlt oder woandershin führt, findet Spark die Bibliotheken des Servers nicht. Lassen Sie das Feld leer, wenn alle Installationsverzeichnisse denselben Pfad haben.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>&amp;Zustand der Event-Verarbeitung speichern</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Setzt die Persistenz in event-processor.xml der Receiver. Ihre Dateien in cep_persistence löscht der Server nie.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>Ein kurzer Name, etwa receiver1. Er benennt das Bundle und in jeder Liste den Knoten; in keiner Datei des Produkts steht er.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>localMemberHost in axis2.xml und eine Zeile in der Memberliste aller anderen Knoten. Mit localhost oder einer Adresse, die die anderen nicht erreichen, bleibt der Knoten allein.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>Cluster-Port</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>localMemberPort in axis2.xml; der Offset verschiebt ihn nicht. Er muss zwischen allen Knoten offen sein, und zwei Knoten unter einer Adresse brauchen verschiedene.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Port-Offset</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>Offset in carbon.xml, wird zu den Ports des Servers addiert. Knoten auf einem Rechner brauchen Offsets, bei denen keine zwei Ports zusammenfallen; sonst startet der zweite Knoten nicht.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>Heap-Größe</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>Setzt -Xmx in wso2server.sh, etwa 4g oder 2048m. Leer bleibt die vorhandene Größe.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Hostname</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>HostName in carbon.xml: der Name in den Links, die Benutzer und Clients erhalten. Wo er sich nicht auflösen lässt, führen sie ins Leere.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>Management-Hostname</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>MgtHostName in carbon.xml: der Name der Management Console.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>Die eigene Registry des Knotens: WSO2_CARBON_DB in master-datasources.xml. Zwei Knoten mit derselben Datenbank verderben einander die Registry. Sie wird nicht verwendet, solange die Seite „Datenbanken“ jede Registry im Installationsverzeichnis lässt.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>Installationsverzeichnis</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>Der Ordner auf dem Knoten mit dem entpackten Produkt-Pack (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>Einstellungen von</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>Für einen neuen oder verlorenen Knoten: der Knoten, dessen Konfiguration, Keystores und JARs er erhält.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>Benutzer: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Holen Sie sie mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>Die SVN-Clientbibliotheken in %1 verwenden</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>Die Heap-Größe von %1 ist ungültig: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>Java braucht mindestens 256m, um den Server zu starten.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1 braucht SVN-Clientbibliotheken</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1 brauchen SVN-Clientbibliotheken</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>Nimmt Events entgegen und speichert sie; wird mit -receiverNode gestartet.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>Macht gespeicherte Events durchsuchbar; wird mit -indexerNode gestartet.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Führt die Spark-Skripte aus; wird mit -analyzerNode gestartet.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>Zeigt den Benutzern die Ergebnisse.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>Der Port der Management Console, aus dem Offset berechnet.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>„%1“ ist keine Zahl</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 wird berechnet</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>„%1“ ist weder ja noch nein</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7140,80 +7392,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>Cluster-&amp;Domain</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>Änderung der Cluster-Domain</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>Die Domain des Clusters in der axis2.xml jedes Knotens. Ein Knoten mit einer anderen startet, tritt aber nie bei.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>Knoten schließen sich nur mit Membern derselben Domain zusammen.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark-&amp;Master</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Änderung der Spark-Master</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count in der spark-defaults.conf der Analyzer. Spark wartet, bis so viele Analyzer laufen: Mit einer zu hohen Zahl startet es nie.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>Ein Master ist aktiv, die anderen sind im Standby. Verwenden Sie höchstens einen je Analyzer.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>Symbolischer &amp;Link</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>Änderung des symbolischen Links</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link in der spark-defaults.conf der Analyzer. Wo der Link fehlt oder woandershin führt, findet Spark die Bibliotheken des Servers nicht. Lassen Sie das Feld leer, wenn alle Installationsverzeichnisse denselben Pfad haben.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>Derselbe Pfad auf jedem Knoten, jeweils auf das eigene Installationsverzeichnis.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;Zustand der Event-Verarbeitung speichern</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>Wahl der Persistenz</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Setzt die Persistenz in event-processor.xml der Receiver. Ihre Dateien in cep_persistence löscht der Server nie.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>Receiver im HA-Modus setzen ihre Abfragen nach einem Neustart fort.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Passwörter verschlüsseln (Secure &amp;Vault)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Wahl von Secure Vault</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>In die Konfigurationsdateien kommen Aliasse statt der Passwörter. Führen Sie ciphertool.sh auf jedem Knoten vor dem ersten Start aus.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7569,6 +7761,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>Die Knoten benötigen außerdem %1.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>Jede ZIP-Datei konfiguriert einen Knoten. Entpacken Sie sie dort und folgen Sie das-setup/README.md.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>Die Reihenfolge der Schritte steht in cluster/RUNBOOK.md.</translation>
     </message>
 </context>
 <context>
@@ -8083,18 +8283,6 @@ vorher: %2</translation>
         <translation>Datenbanken</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>&amp;Host</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>P&amp;ort</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>Ben&amp;utzer</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>Pass&amp;wort</translation>
     </message>
@@ -8132,14 +8320,6 @@ vorher: %2</translation>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>Die Datenbanken werden angelegt. Sie können weiterarbeiten.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>&amp;Server</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>&amp;Dienst</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8241,6 +8421,13 @@ vorher: %2</translation>
     <message>
         <source>The test changes nothing.</source>
         <translation>Der Test ändert nichts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n Datenbank erstellt.</numerusform>
+            <numerusform>%n Datenbanken erstellt.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8455,34 +8642,6 @@ vorher: %2</translation>
         <translation>&amp;Keiner</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>Jedes Artefakt muss von Hand auf jedem Knoten bereitgestellt werden.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>Repository-U&amp;RL</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>Änderung der Repository-URL</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>&amp;Mandanten-ID an die URL anhängen</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>Änderung der Mandanten-ID in der URL</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>Ben&amp;utzer</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>Änderung des Repository-Benutzers</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>Pass&amp;wort</translation>
     </message>
@@ -8519,18 +8678,6 @@ vorher: %2</translation>
         <translation>neue SVN-Client-Bibliothek</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl in der carbon.xml jedes Knotens. Ein Knoten, der sie nicht erreicht, erhält nichts von dem, was bereitgestellt wird.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId in der carbon.xml jedes Knotens. Sonst teilen sich alle Mandanten einen Ordner, und ihre Artefakte vermischen sich.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser in der carbon.xml jedes Knotens. Ohne Schreibrecht wird nichts committet.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>SVN-Client-Bibliotheken</translation>
     </message>
@@ -8551,16 +8698,8 @@ vorher: %2</translation>
         <translation>Entfernen einer SVN-Client-Bibliothek</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>Committen&amp;der Knoten</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>Wechsel des committenden Knotens</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit in carbon.xml: für diesen Knoten ein, für alle anderen aus. Stellen Sie nur hier bereit; was auf einem anderen Knoten bereitgestellt wird, bleibt dort.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>Für den Anfang genug: Sie stellen jedes Artefakt auf jedem Knoten bereit.</translation>
     </message>
 </context>
 <context>
@@ -8745,46 +8884,6 @@ vorher: %2</translation>
         <translation>Änderung des ZooKeeper-Quorums</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>P&amp;ort</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>Änderung des ZooKeeper-Ports</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase-Ma&amp;ster</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>Änderung des HBase-Masters</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS-&amp;NameNode</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>Änderung der HDFS-Adresse</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>&amp;Datenordner</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>Änderung des HDFS-Datenordners</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>Datenban&amp;k</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>Änderung der Datenbank des Event Stores</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Nichts wurde geschrieben.</translation>
     </message>
@@ -8797,32 +8896,12 @@ vorher: %2</translation>
         <translation>Setzt hbase.zookeeper.quorum in analytics-datasources.xml. Trennen Sie die Hosts mit Kommas.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>Der Port auf all diesen Hosts, üblicherweise 2181. Setzt hbase.zookeeper.property.clientPort in analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>Name und Port des Masters: hbase.master in analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, Name und Port des NameNode: fs.default.name in analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>Die Datenbank der Events, in der URL von WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase ist für große Event-Mengen und braucht einen laufenden Hadoop-Cluster; dessen Hosts antworten mit Namen, die jeder Knoten auflösen können muss. Für einen Test oder wenige Events genügt %1.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>Alle Knoten nutzen sie gemeinsam. Die Server legen ihre Tabellen beim ersten Start an.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir in analytics-datasources.xml: wo die Hadoop-Rechner ihren Teil von HDFS ablegen, wie es in deren eigener Konfiguration steht.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8889,6 +8968,13 @@ vorher: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>Was dafür Platz machen musste, bleibt erhalten, mit ~ am Ende des Namens.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>Änderung von %1</translation>
     </message>
 </context>
 <context>
@@ -9864,133 +9950,6 @@ vorher: %2</translation>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>&amp;Knoten prüfen</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>Receiver</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>Indexer</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>Analyzer</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>Dashboard</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>Cluster-Port</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>Port-Offset</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>Hostname</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>Management-Hostname</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Datenbank</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>Installationsverzeichnis</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>„%1“ ist keine Zahl</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 wird berechnet</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>„%1“ ist weder ja noch nein</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Ein kurzer Name, etwa receiver1. Er benennt das Bundle und in jeder Liste den Knoten; in keiner Datei des Produkts steht er.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Nimmt Events entgegen und speichert sie; wird mit -receiverNode gestartet.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Macht gespeicherte Events durchsuchbar; wird mit -indexerNode gestartet.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Führt die Spark-Skripte aus; wird mit -analyzerNode gestartet.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>Zeigt den Benutzern die Ergebnisse.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost in axis2.xml und eine Zeile in der Memberliste aller anderen Knoten. Mit localhost oder einer Adresse, die die anderen nicht erreichen, bleibt der Knoten allein.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort in axis2.xml; der Offset verschiebt ihn nicht. Er muss zwischen allen Knoten offen sein, und zwei Knoten unter einer Adresse brauchen verschiedene.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset in carbon.xml, wird zu den Ports des Servers addiert. Knoten auf einem Rechner brauchen Offsets, bei denen keine zwei Ports zusammenfallen; sonst startet der zweite Knoten nicht.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>Der Port der Management Console, aus dem Offset berechnet.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName in carbon.xml: der Name in den Links, die Benutzer und Clients erhalten. Wo er sich nicht auflösen lässt, führen sie ins Leere.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName in carbon.xml: der Name der Management Console.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>Der Ordner auf dem Knoten mit dem entpackten Produkt-Pack (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>Die eigene Registry des Knotens: WSO2_CARBON_DB in master-datasources.xml. Zwei Knoten mit derselben Datenbank verderben einander die Registry. Sie wird nicht verwendet, solange die Seite „Datenbanken“ jede Registry im Installationsverzeichnis lässt.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>Einstellungen von</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Für einen neuen oder verlorenen Knoten: der Knoten, dessen Konfiguration, Keystores und JARs er erhält.</translation>
     </message>
 </context>
 <context>
@@ -11056,6 +11015,13 @@ vorher: %2</translation>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>Nichts wurde geändert. Stellt gerade jemand bereit, warten Sie. Sonst kann diese Bereitstellung sie ersetzen.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>Noch etwa %n Minute.</numerusform>
+            <numerusform>Noch etwa %n Minuten.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11154,14 +11120,6 @@ vorher: %2</translation>
         <translation>&lt;Datenbank&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>Änderung der Serverart</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Worin die Datenbanken liegen. URL, Treiber, Namen und Anweisungen richten sich danach.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>T&amp;reiber wählen...</translation>
     </message>
@@ -11170,64 +11128,8 @@ vorher: %2</translation>
         <translation>Die JAR-Datei des JDBC-Treibers, die kein Pack enthält. Sie kommt in jedes Installationsverzeichnis.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>Änderung des Datenbank-Hosts</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>Der Rechner des Datenbankservers, in der URL jeder Datenquelle. Jeder Knoten muss ihn unter diesem Namen erreichen: Mit localhost würde jeder einen eigenen Server suchen. Mehrere für die Ausfallsicherung stehen hintereinander, durch Kommas getrennt.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>Änderung des Datenbank-Ports</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>Der Port des Datenbankservers, in denselben URLs.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>Änderung des Dienstes</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>Der Dienst, den der Listener des Servers kennt, in jeder URL. Eine SID wird als :SID geschrieben.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>Insta&amp;nz</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>Änderung der Instanz</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Eine benannte Instanz von SQL Server, in jeder URL anstelle des Ports. Lassen Sie das Feld leer für die an diesem Port.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>Änderung der URL</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>Die JDBC-URL jeder Datenquelle, mit den Optionen des Treibers. Ein Passwort gehört nicht hinein.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>Host und Port &amp;verwenden</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>Änderung des Datenbankbenutzers</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>Braucht alle Rechte an diesen Datenbanken, von jedem Knoten aus.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12361,6 +12263,10 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>Schreibt bereits vorhandene Datensätze in einem Zug, ab PostgreSQL 9.5</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>So viel Arbeitsspeicher darf der Server höchstens nutzen</translation>
     </message>
 </context>
 </TS>

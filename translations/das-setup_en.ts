@@ -239,6 +239,13 @@
             <numerusform>&amp;Create %n databases...</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n database created.</numerusform>
+            <numerusform>%n databases created.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::DeployPage</name>
@@ -663,6 +670,13 @@
         <translation>
             <numerusform>%n node will change, one after another</numerusform>
             <numerusform>%n nodes will change, one after another</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>About %n minute left.</numerusform>
+            <numerusform>About %n minutes left.</numerusform>
         </translation>
     </message>
 </context>

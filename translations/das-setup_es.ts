@@ -515,10 +515,6 @@
         <translation>el usuario de Subversion</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>SvnUrlAppendTenantId del sincronizador de despliegue</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>el uso de Secure Vault</translation>
     </message>
@@ -2555,10 +2551,6 @@
         <translation>Páginas de Spark %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>Usuarios: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>Los puertos difieren por desplazamiento</translation>
     </message>
@@ -3308,18 +3300,6 @@
         <translation>Todos los nodos recibirían estos ajustes, salvo que el plan los cambie.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>SVNKit en %1</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>Trilead en %1</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1 no tiene cliente Subversion: falta %2</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>Sin él, el servidor arranca, deja un error en el log y no sincroniza nada.</translation>
     </message>
@@ -3678,14 +3658,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>No se indica ningún cliente Subversion</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>El jar de %1 no está entre ellos</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit necesita Trilead a su lado.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5251,20 +5223,8 @@
         <translation>%1 no es un bundle OSGi: los servidores lo omiten</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>Use el bundle SVNKit de WSO2, no el SVNKit público.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>Descargue %1 de Maven Central (%2) e indíquelo</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>Descargue %1, el bundle propio de WSO2 al que lleva su guía de clúster, y %2, e indique ambos</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>Use %1 y %2</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5563,26 +5523,6 @@
         <translation>el servidor de correo</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>la dirección</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>el puerto del clúster</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>el desplazamiento de puertos</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>el nombre de host</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>el nombre de host de gestión</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>todos (%1)</translation>
     </message>
@@ -5629,10 +5569,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>el registro de configuración montado</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>«%1» aún no es compatible; use «%2»</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6373,10 +6309,6 @@
         <translation>%1 no tienen controlador de %2</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1 no tienen cliente Subversion: falta %2</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>Introduzca la ruta completa</translation>
     </message>
@@ -6772,10 +6704,6 @@
         <translation>La descarga tiene una suma de comprobación incorrecta</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>No disponible mediante Maven</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>Maven no está instalado en este equipo</translation>
     </message>
@@ -7042,6 +6970,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 está en otro host, %2; despliegue por SSH o cree paquetes</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>Introduzca un tamaño de heap como 4g o 2048m</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>Java no arranca con menos de %1; introduzca un tamaño de heap mayor</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>Bibliotecas cliente de SVN, como describe README.md de cada paquete</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>el uso de una carpeta por tenant</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>Ser&amp;vidor</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>Dónde están las bases de datos. La URL, el controlador, los nombres y las sentencias dependen de ello.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>&amp;Host</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>El equipo del servidor de bases de datos, en la URL de todas las fuentes de datos. Todos los nodos deben llegar a él con este nombre: con localhost, cada uno buscaría un servidor propio. Si hay varios para la conmutación por error, van uno tras otro, separados por comas.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>Puer&amp;to</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>El puerto del servidor de bases de datos, en las mismas URL.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Usuario</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>Necesita todos los privilegios en estas bases de datos, desde cada nodo.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>Serv&amp;icio</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>El servicio que conoce el listener del servidor, en todas las URL. Un SID se escribe como :SID.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>Inst&amp;ancia</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>Una instancia con nombre de SQL Server, en todas las URL en lugar del puerto. Déjela vacía para la que está en ese puerto.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>UR&amp;L</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>La URL de JDBC de todas las fuentes de datos, con las opciones del controlador. No debe contener ninguna contraseña.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>&amp;Base de datos</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>La base de datos de los eventos, en la URL de WSO2_ANALYTICS_EVENT_STORE_DB en analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>Ma&amp;ster de HBase</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>El nombre y el puerto del master: hbase.master en analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>El puerto en todos estos hosts, normalmente 2181. Establece hbase.zookeeper.property.clientPort en analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>Nam&amp;eNode de HDFS</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs://, nombre y puerto del NameNode: fs.default.name en analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>Carpeta de &amp;datos</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>dfs.data.dir en analytics-datasources.xml: donde las máquinas de Hadoop guardan su parte de HDFS, según su propia configuración.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>&amp;URL del repositorio</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>SvnUrl en carbon.xml de todos los nodos. Un nodo que no llega a ella no recibe nada de lo que se despliega.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>Usuari&amp;o</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>SvnUser en carbon.xml de todos los nodos. Sin permiso de escritura no se hace ningún commit.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>Añadir el id del &amp;tenant a la URL</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>SvnUrlAppendTenantId en carbon.xml de todos los nodos. Sin él, todos los tenants comparten una carpeta y sus artefactos se mezclan.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>No&amp;do que hace commit</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>AutoCommit en carbon.xml: activado en este nodo y desactivado en los demás. Despliegue solo aquí; lo que se despliega en otro nodo se queda en él.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;Dominio del clúster</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>El dominio del clúster en axis2.xml de todos los nodos. Un nodo con otro dominio arranca, pero nunca se une.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Guardar las contraseñas en Secure &amp;Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>Los archivos de configuración contienen alias en lugar de contraseñas. Hasta que se ejecute ciphertool.sh en un nodo, su servidor no puede leerlas.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;Masters de Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count en spark-defaults.conf de los analizadores. Spark espera hasta que haya tantos analizadores en marcha: con un número demasiado alto no arranca nunca.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>&amp;Enlace simbólico</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link en spark-defaults.conf de los analizadores. Si el enlace falta o apunta a otro sitio, Spark no encuentra las bibliotecas del servidor. Déjelo vacío si todas las instalaciones tienen la misma ruta.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>Guardar el estado del &amp;procesamiento de eventos</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Establece la persistencia en event-processor.xml de los receptores. El servidor nunca borra sus archivos en cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nodo</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>Un nombre corto, como receiver1. Designa el paquete, y el nodo en todas las listas; no figura en ningún archivo del producto.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Dirección</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>localMemberHost en axis2.xml, y una línea de la lista de miembros de los demás nodos. Con localhost, o con una dirección a la que los demás no llegan, el nodo se queda solo.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>Puerto del clúster</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>localMemberPort en axis2.xml; el desplazamiento no lo cambia. Debe estar abierto entre todos los nodos, y dos nodos con la misma dirección necesitan puertos distintos.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Desplaz. de puertos</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>Offset en carbon.xml, que se suma a los puertos del servidor. Los nodos de un mismo equipo necesitan desplazamientos con los que no coincida ningún puerto; si no, el segundo no arranca.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>Tamaño de heap</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>Establece -Xmx en wso2server.sh, como 4g o 2048m. Déjelo vacío para conservar el tamaño actual.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Nombre de host</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>HostName en carbon.xml: el nombre de los enlaces que reciben personas y clientes. Si no se resuelve, no llevan a ninguna parte.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>Nombre de host de gestión</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>MgtHostName en carbon.xml: el nombre de la consola de gestión.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base de datos</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>El propio registro del nodo: WSO2_CARBON_DB en master-datasources.xml. Dos nodos con una misma base de datos se estropean el registro. No se usa mientras la página «Bases de datos» deje cada registro en su instalación.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>Carpeta de instalación</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>La carpeta del nodo que contiene la distribución del producto descomprimida (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>Ajustes de</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>Para un nodo nuevo o perdido: el nodo del que recibe la configuración, los almacenes de claves y los jar.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>Usuarios: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Obténgalas con «Descargar jar» o con bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>Usar las bibliotecas cliente de SVN de %1</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>El tamaño de heap de %1 no es válido: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>Java necesita al menos 256m para iniciar el servidor.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1 necesita las bibliotecas cliente de SVN</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1 necesitan las bibliotecas cliente de SVN</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>Recibe eventos y los almacena; se arranca con -receiverNode.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>Hace que se pueda buscar en los eventos almacenados; se arranca con -indexerNode.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Ejecuta los scripts de Spark; se arranca con -analyzerNode.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>Muestra los resultados a los usuarios.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>El puerto de la consola de gestión, calculado a partir del desplazamiento.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>«%1» no es un número</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 se calcula</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>«%1» no es ni sí ni no</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7140,80 +7392,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;Dominio del clúster</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>cambio del dominio del clúster</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>El dominio del clúster en axis2.xml de todos los nodos. Un nodo con otro dominio arranca, pero nunca se une.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>Los nodos solo se unen a miembros de su mismo dominio.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;Masters de Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>cambio de los masters de Spark</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count en spark-defaults.conf de los analizadores. Spark espera hasta que haya tantos analizadores en marcha: con un número demasiado alto no arranca nunca.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>Uno trabaja y el otro toma el relevo. Con más masters que analizadores, Spark no arrancaría.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>&amp;Enlace simbólico</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>cambio del enlace simbólico</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link en spark-defaults.conf de los analizadores. Si el enlace falta o apunta a otro sitio, Spark no encuentra las bibliotecas del servidor. Déjelo vacío si todas las instalaciones tienen la misma ruta.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>La misma ruta en todos los nodos; en cada uno apunta a su propia instalación.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>Guardar el estado del &amp;procesamiento de eventos</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>elección de la persistencia</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Establece la persistencia en event-processor.xml de los receptores. El servidor nunca borra sus archivos en cep_persistence.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>En modo HA, los receptores reanudan sus consultas tras un reinicio.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Guardar las contraseñas en Secure &amp;Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>elección de Secure Vault</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Los archivos de configuración contienen alias en lugar de contraseñas. Hasta que se ejecute ciphertool.sh en un nodo, su servidor no puede leerlas.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7569,6 +7761,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>Los nodos también necesitan %1.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>Cada zip configura un nodo. Descomprímalo allí y siga das-setup/README.md.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>El orden de los pasos está en cluster/RUNBOOK.md.</translation>
     </message>
 </context>
 <context>
@@ -8083,18 +8283,6 @@ antes: %2</translation>
         <translation>Bases de datos</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>&amp;Host</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>Puer&amp;to</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>&amp;Usuario</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>Contra&amp;seña</translation>
     </message>
@@ -8132,14 +8320,6 @@ antes: %2</translation>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>Creando las bases de datos. Puede seguir trabajando.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>Ser&amp;vidor</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>Serv&amp;icio</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8241,6 +8421,13 @@ antes: %2</translation>
     <message>
         <source>The test changes nothing.</source>
         <translation>La prueba no cambia nada.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n base de datos creada.</numerusform>
+            <numerusform>%n bases de datos creadas.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8455,34 +8642,6 @@ antes: %2</translation>
         <translation>&amp;Ninguno</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>Hay que desplegar a mano cada artefacto en todos los nodos.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>&amp;URL del repositorio</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>cambio de la URL del repositorio</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>Añadir el id del &amp;tenant a la URL</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>cambio del id del tenant en la URL</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>Usuari&amp;o</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>cambio del usuario del repositorio</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>&amp;Contraseña</translation>
     </message>
@@ -8519,18 +8678,6 @@ antes: %2</translation>
         <translation>nueva biblioteca cliente SVN</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl en carbon.xml de todos los nodos. Un nodo que no llega a ella no recibe nada de lo que se despliega.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId en carbon.xml de todos los nodos. Sin él, todos los tenants comparten una carpeta y sus artefactos se mezclan.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser en carbon.xml de todos los nodos. Sin permiso de escritura no se hace ningún commit.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>Bibliotecas cliente SVN</translation>
     </message>
@@ -8551,16 +8698,8 @@ antes: %2</translation>
         <translation>eliminación de una biblioteca cliente SVN</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>No&amp;do que hace commit</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>cambio del nodo que hace commit</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit en carbon.xml: activado en este nodo y desactivado en los demás. Despliegue solo aquí; lo que se despliega en otro nodo se queda en él.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>Basta para empezar: usted despliega cada artefacto en todos los nodos.</translation>
     </message>
 </context>
 <context>
@@ -8745,46 +8884,6 @@ antes: %2</translation>
         <translation>cambio del quórum de ZooKeeper</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>Puer&amp;to</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>cambio del puerto de ZooKeeper</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>Ma&amp;ster de HBase</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>cambio del master de HBase</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>Nam&amp;eNode de HDFS</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>cambio de la dirección de HDFS</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>Carpeta de &amp;datos</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>cambio de la carpeta de datos de HDFS</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>&amp;Base de datos</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>cambio de la base de datos del almacén de eventos</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>No se escribió nada.</translation>
     </message>
@@ -8797,32 +8896,12 @@ antes: %2</translation>
         <translation>Establece hbase.zookeeper.quorum en analytics-datasources.xml. Separe los hosts con comas.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>El puerto en todos estos hosts, normalmente 2181. Establece hbase.zookeeper.property.clientPort en analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>El nombre y el puerto del master: hbase.master en analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, nombre y puerto del NameNode: fs.default.name en analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>La base de datos de los eventos, en la URL de WSO2_ANALYTICS_EVENT_STORE_DB en analytics-datasources.xml.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase es para grandes volúmenes de eventos y necesita un clúster de Hadoop en ejecución; sus hosts responden con nombres, que todos los nodos deben resolver. Para una prueba o para pocos eventos basta con %1.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>Todos los nodos la comparten. Los servidores crean sus tablas en el primer inicio.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir en analytics-datasources.xml: donde las máquinas de Hadoop guardan su parte de HDFS, según su propia configuración.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8889,6 +8968,13 @@ antes: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>Lo que tuvo que dejar sitio se conserva, con ~ al final del nombre.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>cambio de %1</translation>
     </message>
 </context>
 <context>
@@ -9864,133 +9950,6 @@ antes: %2</translation>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>Co&amp;mprobar nodos</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>Receptor</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>Indexador</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>Analizador</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>Panel</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Dirección</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>Puerto del clúster</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>Desplaz. de puertos</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>Nombre de host</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>Nombre de host de gestión</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Base de datos</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>Carpeta de instalación</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>«%1» no es un número</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 se calcula</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>«%1» no es ni sí ni no</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Un nombre corto, como receiver1. Designa el paquete, y el nodo en todas las listas; no figura en ningún archivo del producto.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Recibe eventos y los almacena; se arranca con -receiverNode.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Hace que se pueda buscar en los eventos almacenados; se arranca con -indexerNode.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Ejecuta los scripts de Spark; se arranca con -analyzerNode.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>Muestra los resultados a los usuarios.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost en axis2.xml, y una línea de la lista de miembros de los demás nodos. Con localhost, o con una dirección a la que los demás no llegan, el nodo se queda solo.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort en axis2.xml; el desplazamiento no lo cambia. Debe estar abierto entre todos los nodos, y dos nodos con la misma dirección necesitan puertos distintos.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset en carbon.xml, que se suma a los puertos del servidor. Los nodos de un mismo equipo necesitan desplazamientos con los que no coincida ningún puerto; si no, el segundo no arranca.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>El puerto de la consola de gestión, calculado a partir del desplazamiento.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName en carbon.xml: el nombre de los enlaces que reciben personas y clientes. Si no se resuelve, no llevan a ninguna parte.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName en carbon.xml: el nombre de la consola de gestión.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>La carpeta del nodo que contiene la distribución del producto descomprimida (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>El propio registro del nodo: WSO2_CARBON_DB en master-datasources.xml. Dos nodos con una misma base de datos se estropean el registro. No se usa mientras la página «Bases de datos» deje cada registro en su instalación.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>Ajustes de</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Para un nodo nuevo o perdido: el nodo del que recibe la configuración, los almacenes de claves y los jar.</translation>
     </message>
 </context>
 <context>
@@ -11056,6 +11015,13 @@ antes: %2</translation>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>No se ha cambiado nada. Si alguien está desplegando ahora, espere. Si no, este despliegue puede reemplazarlo.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>Queda alrededor de %n minuto.</numerusform>
+            <numerusform>Quedan alrededor de %n minutos.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11154,14 +11120,6 @@ antes: %2</translation>
         <translation>&lt;base de datos&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>cambio del tipo de servidor</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Dónde están las bases de datos. La URL, el controlador, los nombres y las sentencias dependen de ello.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>Elegir contr&amp;olador...</translation>
     </message>
@@ -11170,64 +11128,8 @@ antes: %2</translation>
         <translation>El jar del controlador JDBC, que ninguna distribución contiene. Va a todas las instalaciones.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>cambio del host de la base de datos</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>El equipo del servidor de bases de datos, en la URL de todas las fuentes de datos. Todos los nodos deben llegar a él con este nombre: con localhost, cada uno buscaría un servidor propio. Si hay varios para la conmutación por error, van uno tras otro, separados por comas.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>cambio del puerto de la base de datos</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>El puerto del servidor de bases de datos, en las mismas URL.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>cambio del servicio</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>El servicio que conoce el listener del servidor, en todas las URL. Un SID se escribe como :SID.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>Inst&amp;ancia</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>cambio de la instancia</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Una instancia con nombre de SQL Server, en todas las URL en lugar del puerto. Déjela vacía para la que está en ese puerto.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>cambio de la URL</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>La URL de JDBC de todas las fuentes de datos, con las opciones del controlador. No debe contener ninguna contraseña.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>Usar host &amp;y puerto</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>cambio del usuario de la base de datos</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>Necesita todos los privilegios en estas bases de datos, desde cada nodo.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12361,6 +12263,10 @@ Suelte el registro en la fila de su nodo.</translation>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>Escribe de una vez los registros que ya existen, desde PostgreSQL 9.5</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>La memoria máxima que puede usar el servidor</translation>
     </message>
 </context>
 </TS>

@@ -515,10 +515,6 @@
         <translation>l’utilisateur Subversion</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>SvnUrlAppendTenantId du synchroniseur de déploiement</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>l’usage de Secure Vault</translation>
     </message>
@@ -2555,10 +2551,6 @@
         <translation>Pages Spark %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>Utilisateurs&#xa0;: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>Ports distincts par décalage</translation>
     </message>
@@ -3308,18 +3300,6 @@
         <translation>Chaque nœud recevrait ces réglages, sauf si le plan les modifie.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>SVNKit dans %1</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>Trilead dans %1</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1 n’a pas de client Subversion&#xa0;: %2 manque</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>Sans lui, le serveur démarre, journalise une erreur et ne synchronise rien.</translation>
     </message>
@@ -3678,14 +3658,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>Aucun client Subversion indiqué</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>Le jar %1 n’en fait pas partie</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit fonctionne avec Trilead à ses côtés.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5251,20 +5223,8 @@
         <translation>%1 n’est pas un bundle OSGi&#xa0;: les serveurs l’ignorent</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>Utilisez le bundle SVNKit de WSO2, pas le SVNKit public.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>Télécharger %1 depuis Maven Central (%2) et l’indiquer</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>Télécharger %1, le bundle de WSO2 auquel mène son guide de clustering, et %2, puis indiquer les deux</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>Utiliser %1 et %2</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5563,26 +5523,6 @@
         <translation>le serveur de messagerie</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>l’adresse</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>le port cluster</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>le décalage de ports</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>le nom d’hôte</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>le nom d’hôte d’administration</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>tous (%1)</translation>
     </message>
@@ -5629,10 +5569,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>le registre de configuration monté</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas encore pris en charge&#xa0;; utilisez «&#xa0;%2&#xa0;»</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6373,10 +6309,6 @@
         <translation>%1 n’ont pas de pilote %2</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1 n’ont pas de client Subversion&#xa0;: %2 manque</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>Saisir le chemin complet</translation>
     </message>
@@ -6772,10 +6704,6 @@
         <translation>La somme de contrôle du téléchargement est incorrecte</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>Indisponible via Maven</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>Maven n’est pas installé sur cet ordinateur</translation>
     </message>
@@ -6897,17 +6825,17 @@
     </message>
     <message>
         <source>Compares the plan with the snapshots, the installation folders on this computer, or the original files. Exit code 1: there are differences.</source>
-        <translation>Compare le plan aux instantanés, aux dossiers d’installation de cette machine ou aux fichiers d’origine. Code de sortie 1 : il y a des différences.</translation>
+        <translation>Compare le plan aux instantanés, aux dossiers d’installation de cette machine ou aux fichiers d’origine. Code de sortie 1&#xa0;: il y a des différences.</translation>
     </message>
     <message>
         <source>Skipped; %1 answers the question: %2</source>
-        <translation>Ignoré ; %1 répond à la question : %2</translation>
+        <translation>Ignoré&#xa0;; %1 répond à la question&#xa0;: %2</translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
         <translation>
-            <numerusform>Se connecter à %n autre hôte du cluster ?</numerusform>
-            <numerusform>Se connecter à %n autres hôtes du cluster ?</numerusform>
+            <numerusform>Se connecter à %n autre hôte du cluster&#xa0;?</numerusform>
+            <numerusform>Se connecter à %n autres hôtes du cluster&#xa0;?</numerusform>
         </translation>
     </message>
     <message>
@@ -6916,7 +6844,7 @@
     </message>
     <message>
         <source>Skipped: %1 needs a password for sudo, or another SSH user</source>
-        <translation>Ignoré : %1 nécessite un mot de passe de sudo ou un autre utilisateur SSH</translation>
+        <translation>Ignoré&#xa0;: %1 nécessite un mot de passe de sudo ou un autre utilisateur SSH</translation>
     </message>
     <message>
         <source>USER@HOST of a node, or the installation folders or snapshots of all nodes</source>
@@ -6936,11 +6864,11 @@
     </message>
     <message>
         <source>%1: %2 needs passwords that its snapshot lacks; run `das-setup apply` on the node</source>
-        <translation>%1 : %2 nécessite des mots de passe absents de son instantané ; exécutez `das-setup apply` sur le nœud</translation>
+        <translation>%1&#xa0;: %2 nécessite des mots de passe absents de son instantané&#xa0;; exécutez `das-setup apply` sur le nœud</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or enter a snapshot of %2</source>
-        <translation>%1 reprend les réglages de %2, dont les fichiers ne sont pas sur cette machine ; déployez par SSH ou indiquez un instantané de %2</translation>
+        <translation>%1 reprend les réglages de %2, dont les fichiers ne sont pas sur cette machine&#xa0;; déployez par SSH ou indiquez un instantané de %2</translation>
     </message>
     <message>
         <source>As on %1</source>
@@ -6952,11 +6880,11 @@
     </message>
     <message>
         <source>%1 needs the passwords and keystores of %2; deploy over SSH, or create its snapshot with snapshot.sh --with-secrets</source>
-        <translation>%1 nécessite les mots de passe et les magasins de clés de %2 ; déployez par SSH ou créez son instantané avec snapshot.sh --with-secrets</translation>
+        <translation>%1 nécessite les mots de passe et les magasins de clés de %2&#xa0;; déployez par SSH ou créez son instantané avec snapshot.sh --with-secrets</translation>
     </message>
     <message>
         <source>%1 is installed already; create bundles without the whole product</source>
-        <translation>%1 est déjà installé ; créez des archives sans le pack complet</translation>
+        <translation>%1 est déjà installé&#xa0;; créez des archives sans le pack complet</translation>
     </message>
     <message>
         <source>%1 is not running</source>
@@ -6968,19 +6896,19 @@
     </message>
     <message>
         <source>the snapshot is incomplete or was edited; create it again</source>
-        <translation>l’instantané est incomplet ou a été modifié ; recréez-le</translation>
+        <translation>l’instantané est incomplet ou a été modifié&#xa0;; recréez-le</translation>
     </message>
     <message>
         <source>contains several servers; give snapshot.sh the folder of one</source>
-        <translation>contient plusieurs serveurs ; indiquez à snapshot.sh le dossier de l’un d’eux</translation>
+        <translation>contient plusieurs serveurs&#xa0;; indiquez à snapshot.sh le dossier de l’un d’eux</translation>
     </message>
     <message>
         <source>%1 has lost its configuration; choose the node whose settings it takes (&quot;like&quot;)</source>
-        <translation>%1 a perdu sa configuration ; choisissez le nœud dont il reprend les réglages (&quot;like&quot;)</translation>
+        <translation>%1 a perdu sa configuration&#xa0;; choisissez le nœud dont il reprend les réglages (&quot;like&quot;)</translation>
     </message>
     <message>
         <source>%1 is a new node; choose a product pack</source>
-        <translation>%1 est un nouveau nœud ; choisissez un pack du produit</translation>
+        <translation>%1 est un nouveau nœud&#xa0;; choisissez un pack du produit</translation>
     </message>
     <message>
         <source>The member %1 was not imported</source>
@@ -7000,7 +6928,7 @@
     </message>
     <message>
         <source>runs servers of several clusters; enter one of them: %1</source>
-        <translation>exécute des serveurs de plusieurs clusters ; indiquez l’un d’eux : %1</translation>
+        <translation>exécute des serveurs de plusieurs clusters&#xa0;; indiquez l’un d’eux&#xa0;: %1</translation>
     </message>
     <message>
         <source>no server of this cluster was found</source>
@@ -7028,7 +6956,7 @@
     </message>
     <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
-        <translation>%1 ne peut pas être ignoré : un nouveau nœud reprend ses réglages</translation>
+        <translation>%1 ne peut pas être ignoré&#xa0;: un nouveau nœud reprend ses réglages</translation>
     </message>
     <message>
         <source>stops</source>
@@ -7040,7 +6968,331 @@
     </message>
     <message>
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
-        <translation>%1 est sur un autre hôte, %2 ; déployez par SSH ou créez des archives</translation>
+        <translation>%1 est sur un autre hôte, %2&#xa0;; déployez par SSH ou créez des archives</translation>
+    </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>Saisissez une taille de tas comme 4g ou 2048m</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>Java ne démarre pas avec moins de %1&#xa0;; saisissez une taille de tas plus grande</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>Bibliothèques clientes SVN, comme décrit dans README.md de chaque archive</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>l’utilisation d’un dossier par tenant</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>Se&amp;rveur</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>Ce qui contient les bases. L’URL, le pilote, les noms et les instructions en dépendent.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>&amp;Hôte</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>La machine du serveur de bases de données, dans l’URL de chaque source de données. Chaque nœud doit la joindre sous ce nom&#xa0;: avec localhost, chacun chercherait son propre serveur. Pour le basculement, indiquez-en plusieurs à la suite, séparées par des virgules.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>P&amp;ort</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>Le port du serveur de bases de données, dans les mêmes URL.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Utilisateur</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>A besoin de tous les privilèges sur ces bases, depuis chaque nœud.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>Ser&amp;vice</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>Le service que connaît le listener du serveur, dans chaque URL. Un SID s’écrit :SID.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>Insta&amp;nce</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>Une instance nommée de SQL Server, dans chaque URL à la place du port. Laissez vide pour celle de ce port.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>UR&amp;L</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>L’URL JDBC de chaque source de données, avec les options du pilote. Aucun mot de passe n’y a sa place.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>&amp;Base</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>La base des événements, dans l’URL de WSO2_ANALYTICS_EVENT_STORE_DB dans analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>Mas&amp;ter HBase</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>Le nom et le port du master&#xa0;: hbase.master dans analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>Le port sur tous ces hôtes, d’habitude 2181. Définit hbase.zookeeper.property.clientPort dans analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>NameNod&amp;e HDFS</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs://, nom et port du NameNode&#xa0;: fs.default.name dans analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>&amp;Dossier de données</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>dfs.data.dir dans analytics-datasources.xml : où les machines Hadoop gardent leur part de HDFS, selon leur propre configuration.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>&amp;URL du dépôt</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>SvnUrl dans carbon.xml de chaque nœud. Un nœud qui ne peut pas l’atteindre ne reçoit rien de ce qui est déployé.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>Ut&amp;ilisateur</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>SvnUser dans carbon.xml de chaque nœud. Sans droit d’écriture, rien n’est commité.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>Ajouter l’identifiant du &amp;tenant à l’URL</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>SvnUrlAppendTenantId dans carbon.xml de chaque nœud. Sans cette option, tous les tenants partagent un seul dossier, et leurs artefacts se mélangent.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>&amp;Nœud de commit</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>AutoCommit dans carbon.xml&#xa0;: activé pour ce nœud, désactivé pour tous les autres. Déployez uniquement ici&#xa0;; ce qui est déployé sur un autre nœud y reste.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;Domaine du cluster</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>Le domaine du cluster dans axis2.xml de chaque nœud. Un nœud qui en a un autre démarre, mais ne rejoint jamais le cluster.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Garder les mots de passe dans Secure &amp;Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>Les fichiers de configuration contiennent des alias au lieu des mots de passe. Tant que ciphertool.sh n’a pas été exécuté sur un nœud, son serveur ne peut pas les lire.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;Masters Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count dans spark-defaults.conf des analyseurs. Spark attend que ce nombre d’analyseurs fonctionne&#xa0;: trop élevé, il ne démarre jamais.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>&amp;Lien symbolique</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link dans spark-defaults.conf des analyseurs. Si le lien manque ou mène ailleurs, Spark ne trouve pas les bibliothèques du serveur. Laissez ce champ vide si toutes les installations ont le même chemin.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>&amp;Conserver l’état du traitement des événements</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Définit la persistance dans event-processor.xml des récepteurs. Le serveur ne supprime jamais ses fichiers dans cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>Un nom court, comme receiver1. Il désigne l’archive, et le nœud dans chaque liste&#xa0;; il ne figure dans aucun fichier du produit.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>localMemberHost dans axis2.xml, et une ligne de la liste des membres de tous les autres nœuds. Avec localhost, ou une adresse que les autres n’atteignent pas, le nœud reste seul.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>Port cluster</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>localMemberPort dans axis2.xml&#xa0;; le décalage ne le déplace pas. Il doit être ouvert entre tous les nœuds, et deux nœuds à la même adresse doivent avoir des ports différents.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Décalage de ports</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>Offset dans carbon.xml, ajouté aux ports du serveur. Les nœuds d’une même machine doivent avoir des décalages tels qu’aucun port ne coïncide&#xa0;; sinon, le deuxième ne démarre pas.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>Taille du tas</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>Définit -Xmx dans wso2server.sh, par exemple 4g ou 2048m. Laissez vide pour garder la taille actuelle.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Nom d’hôte</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>HostName dans carbon.xml&#xa0;: le nom dans les liens que reçoivent utilisateurs et clients. S’il ne se résout pas, ils ne mènent nulle part.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>Nom d’hôte d’administration</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>MgtHostName dans carbon.xml&#xa0;: le nom de la console d’administration.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Base</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>Le registre propre au nœud : WSO2_CARBON_DB dans master-datasources.xml. Deux nœuds qui partagent une base de données abîment leurs registres. Elle n’est pas utilisée tant que la page « Bases de données » laisse chaque registre dans son installation.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>Dossier d’installation</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>Le dossier du nœud qui contient le pack du produit décompressé (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>Réglages de</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>Pour un nœud nouveau ou perdu&#xa0;: le nœud dont il reçoit la configuration, les magasins de clés et les jar.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>Utilisateurs&#xa0;: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Obtenez-les avec « Télécharger les jar » ou avec bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>Utiliser les bibliothèques clientes SVN de %1</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>La taille du tas de %1 n’est pas valide&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>Java a besoin d’au moins 256m pour démarrer le serveur.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1 a besoin des bibliothèques clientes SVN</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1 ont besoin des bibliothèques clientes SVN</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>Reçoit les événements et les stocke&#xa0;; démarré avec -receiverNode.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>Rend les événements stockés accessibles à la recherche&#xa0;; démarré avec -indexerNode.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Exécute les scripts Spark&#xa0;; démarré avec -analyzerNode.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>Présente les résultats aux utilisateurs.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>Le port de la console d’administration, calculé à partir du décalage.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un nombre</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 est calculé</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>«&#xa0;%1&#xa0;» n’est ni oui ni non</translation>
     </message>
 </context>
 <context>
@@ -7140,80 +7392,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;Domaine du cluster</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>modification du domaine du cluster</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>Le domaine du cluster dans axis2.xml de chaque nœud. Un nœud qui en a un autre démarre, mais ne rejoint jamais le cluster.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>Les nœuds ne rejoignent que des membres du même domaine.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;Masters Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>modification des masters Spark</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count dans spark-defaults.conf des analyseurs. Spark attend que ce nombre d’analyseurs fonctionne&#xa0;: trop élevé, il ne démarre jamais.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>L’un travaille, l’autre prend le relais. Avec plus de masters que d’analyseurs, Spark ne démarrerait pas.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>&amp;Lien symbolique</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>modification du lien symbolique</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link dans spark-defaults.conf des analyseurs. Si le lien manque ou mène ailleurs, Spark ne trouve pas les bibliothèques du serveur. Laissez ce champ vide si toutes les installations ont le même chemin.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>Le même chemin sur chaque nœud, pointant vers l’installation de celui-ci.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>&amp;Conserver l’état du traitement des événements</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>choix de la persistance</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Définit la persistance dans event-processor.xml des récepteurs. Le serveur ne supprime jamais ses fichiers dans cep_persistence.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>En mode HA, les récepteurs reprennent leurs requêtes après un redémarrage.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Garder les mots de passe dans Secure &amp;Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>choix de Secure Vault</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Les fichiers de configuration contiennent des alias au lieu des mots de passe. Tant que ciphertool.sh n’a pas été exécuté sur un nœud, son serveur ne peut pas les lire.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7569,6 +7761,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>Les nœuds ont aussi besoin de %1.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>Chaque zip configure un nœud. Décompressez-le sur ce nœud, puis suivez das-setup/README.md.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>L’ordre des étapes figure dans cluster/RUNBOOK.md.</translation>
     </message>
 </context>
 <context>
@@ -8083,18 +8283,6 @@ avant&#xa0;: %2</translation>
         <translation>Bases de données</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>&amp;Hôte</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>P&amp;ort</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>&amp;Utilisateur</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>&amp;Mot de passe</translation>
     </message>
@@ -8132,14 +8320,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>Création des bases. Vous pouvez continuer à travailler.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>Se&amp;rveur</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>Ser&amp;vice</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8241,6 +8421,13 @@ avant&#xa0;: %2</translation>
     <message>
         <source>The test changes nothing.</source>
         <translation>Le test ne modifie rien.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n base de données créée.</numerusform>
+            <numerusform>%n bases de données créées.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8455,34 +8642,6 @@ avant&#xa0;: %2</translation>
         <translation>&amp;Aucun</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>Chaque artefact doit être déployé à la main sur chaque nœud.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>&amp;URL du dépôt</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>modification de l’URL du dépôt</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>Ajouter l’identifiant du &amp;tenant à l’URL</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>modification de l’identifiant du tenant dans l’URL</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>Ut&amp;ilisateur</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>modification de l’utilisateur du dépôt</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>&amp;Mot de passe</translation>
     </message>
@@ -8519,18 +8678,6 @@ avant&#xa0;: %2</translation>
         <translation>nouvelle bibliothèque client SVN</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl dans carbon.xml de chaque nœud. Un nœud qui ne peut pas l’atteindre ne reçoit rien de ce qui est déployé.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId dans carbon.xml de chaque nœud. Sans cette option, tous les tenants partagent un seul dossier, et leurs artefacts se mélangent.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser dans carbon.xml de chaque nœud. Sans droit d’écriture, rien n’est commité.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>Bibliothèques client SVN</translation>
     </message>
@@ -8551,16 +8698,8 @@ avant&#xa0;: %2</translation>
         <translation>retrait d’une bibliothèque client SVN</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>&amp;Nœud de commit</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>changement du nœud de commit</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit dans carbon.xml&#xa0;: activé pour ce nœud, désactivé pour tous les autres. Déployez uniquement ici&#xa0;; ce qui est déployé sur un autre nœud y reste.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>Suffisant pour commencer&#xa0;: vous déployez chaque artefact sur chaque nœud.</translation>
     </message>
 </context>
 <context>
@@ -8745,46 +8884,6 @@ avant&#xa0;: %2</translation>
         <translation>modification du quorum ZooKeeper</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>P&amp;ort</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>modification du port ZooKeeper</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>Mas&amp;ter HBase</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>modification du master HBase</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>NameNod&amp;e HDFS</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>modification de l’adresse HDFS</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>&amp;Dossier de données</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>modification du dossier de données HDFS</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>&amp;Base</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>modification de la base du magasin d’événements</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Rien n’a été écrit.</translation>
     </message>
@@ -8797,32 +8896,12 @@ avant&#xa0;: %2</translation>
         <translation>Définit hbase.zookeeper.quorum dans analytics-datasources.xml. Séparez les hôtes par des virgules.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>Le port sur tous ces hôtes, d’habitude 2181. Définit hbase.zookeeper.property.clientPort dans analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>Le nom et le port du master&#xa0;: hbase.master dans analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, nom et port du NameNode&#xa0;: fs.default.name dans analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>La base des événements, dans l’URL de WSO2_ANALYTICS_EVENT_STORE_DB dans analytics-datasources.xml.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase sert aux grands volumes d’événements et exige un cluster Hadoop en service&#xa0;; ses hôtes répondent par des noms, que chaque nœud doit résoudre. %1 suffit pour un test ou pour peu d’événements.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>Tous les nœuds la partagent. Les serveurs créent ses tables au premier démarrage.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir dans analytics-datasources.xml : où les machines Hadoop gardent leur part de HDFS, selon leur propre configuration.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8889,6 +8968,13 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>Ce qui a dû faire place est conservé, avec ~ à la fin du nom.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>modification de %1</translation>
     </message>
 </context>
 <context>
@@ -9867,133 +9953,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>Nœud</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>Récepteur</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>Indexeur</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>Analyseur</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>Tableau de bord</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>Port cluster</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>Décalage de ports</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>Nom d’hôte</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>Nom d’hôte d’administration</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Base</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>Dossier d’installation</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un nombre</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 est calculé</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>«&#xa0;%1&#xa0;» n’est ni oui ni non</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Un nom court, comme receiver1. Il désigne l’archive, et le nœud dans chaque liste&#xa0;; il ne figure dans aucun fichier du produit.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Reçoit les événements et les stocke&#xa0;; démarré avec -receiverNode.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Rend les événements stockés accessibles à la recherche&#xa0;; démarré avec -indexerNode.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Exécute les scripts Spark&#xa0;; démarré avec -analyzerNode.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>Présente les résultats aux utilisateurs.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost dans axis2.xml, et une ligne de la liste des membres de tous les autres nœuds. Avec localhost, ou une adresse que les autres n’atteignent pas, le nœud reste seul.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort dans axis2.xml&#xa0;; le décalage ne le déplace pas. Il doit être ouvert entre tous les nœuds, et deux nœuds à la même adresse doivent avoir des ports différents.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset dans carbon.xml, ajouté aux ports du serveur. Les nœuds d’une même machine doivent avoir des décalages tels qu’aucun port ne coïncide&#xa0;; sinon, le deuxième ne démarre pas.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>Le port de la console d’administration, calculé à partir du décalage.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName dans carbon.xml&#xa0;: le nom dans les liens que reçoivent utilisateurs et clients. S’il ne se résout pas, ils ne mènent nulle part.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName dans carbon.xml&#xa0;: le nom de la console d’administration.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>Le dossier du nœud qui contient le pack du produit décompressé (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>Le registre propre au nœud : WSO2_CARBON_DB dans master-datasources.xml. Deux nœuds qui partagent une base de données abîment leurs registres. Elle n’est pas utilisée tant que la page « Bases de données » laisse chaque registre dans son installation.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>Réglages de</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Pour un nœud nouveau ou perdu : le nœud dont il reçoit la configuration, les magasins de clés et les jar.</translation>
-    </message>
-</context>
-<context>
     <name>das::NodeTable</name>
     <message>
         <source>Nodes</source>
@@ -10605,7 +10564,7 @@ avant&#xa0;: %2</translation>
     </message>
     <message>
         <source>The SSH user and the address of one node. DAS Setup finds the others. If its server is stopped, add the folder: admin@192.0.2.11:/opt/das</source>
-        <translation>L’utilisateur SSH et l’adresse d’un nœud. DAS Setup trouve les autres. Si son serveur est arrêté, ajoutez le dossier : admin@192.0.2.11:/opt/das</translation>
+        <translation>L’utilisateur SSH et l’adresse d’un nœud. DAS Setup trouve les autres. Si son serveur est arrêté, ajoutez le dossier&#xa0;: admin@192.0.2.11:/opt/das</translation>
     </message>
     <message>
         <source>Password for sudo</source>
@@ -10630,15 +10589,15 @@ avant&#xa0;: %2</translation>
     <message numerus="yes">
         <source>%n unknown host keys. Trust them?</source>
         <translation>
-            <numerusform>%n clé d’hôte inconnue. L’approuver ?</numerusform>
-            <numerusform>%n clés d’hôte inconnues. Les approuver ?</numerusform>
+            <numerusform>%n clé d’hôte inconnue. L’approuver&#xa0;?</numerusform>
+            <numerusform>%n clés d’hôte inconnues. Les approuver&#xa0;?</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>Sign in to %n more hosts of the cluster?</source>
         <translation>
-            <numerusform>Se connecter à %n autre hôte du cluster ?</numerusform>
-            <numerusform>Se connecter à %n autres hôtes du cluster ?</numerusform>
+            <numerusform>Se connecter à %n autre hôte du cluster&#xa0;?</numerusform>
+            <numerusform>Se connecter à %n autres hôtes du cluster&#xa0;?</numerusform>
         </translation>
     </message>
     <message>
@@ -11056,6 +11015,13 @@ avant&#xa0;: %2</translation>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>Rien n’a été modifié. Si quelqu’un déploie en ce moment, attendez. Sinon, ce déploiement peut le remplacer.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>Il reste environ %n minute.</numerusform>
+            <numerusform>Il reste environ %n minutes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11154,14 +11120,6 @@ avant&#xa0;: %2</translation>
         <translation>&lt;base&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>modification du type de serveur</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Ce qui contient les bases. L’URL, le pilote, les noms et les instructions en dépendent.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>Choisir le &amp;jar du pilote...</translation>
     </message>
@@ -11170,64 +11128,8 @@ avant&#xa0;: %2</translation>
         <translation>Le jar du pilote JDBC, qu’aucun pack ne contient. Il va dans chaque installation.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>modification de l’hôte de la base</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>La machine du serveur de bases de données, dans l’URL de chaque source de données. Chaque nœud doit la joindre sous ce nom&#xa0;: avec localhost, chacun chercherait son propre serveur. Pour le basculement, indiquez-en plusieurs à la suite, séparées par des virgules.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>modification du port de la base</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>Le port du serveur de bases de données, dans les mêmes URL.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>modification du service</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>Le service que connaît le listener du serveur, dans chaque URL. Un SID s’écrit :SID.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>Insta&amp;nce</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>modification de l’instance</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Une instance nommée de SQL Server, dans chaque URL à la place du port. Laissez vide pour celle de ce port.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>modification de l’URL</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>L’URL JDBC de chaque source de données, avec les options du pilote. Aucun mot de passe n’y a sa place.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>Utiliser hô&amp;te et port</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>modification de l’utilisateur de la base</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>A besoin de tous les privilèges sur ces bases, depuis chaque nœud.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12361,6 +12263,10 @@ Déposez le journal sur la ligne de son nœud.</translation>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>Écrit en une seule fois les enregistrements déjà présents, à partir de PostgreSQL 9.5</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>La mémoire maximale que le serveur peut utiliser</translation>
     </message>
 </context>
 </TS>

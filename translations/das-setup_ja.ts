@@ -514,10 +514,6 @@
         <translation>Subversion ユーザー</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>デプロイ同期の SvnUrlAppendTenantId</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault の使用</translation>
     </message>
@@ -2554,10 +2550,6 @@
         <translation>Spark ページ %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>利用者: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>ポートはオフセットにより異なる</translation>
     </message>
@@ -3307,18 +3299,6 @@
         <translation>プランで変更しない限り、すべてのノードにこれらの設定が入ります。</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>%1 の SVNKit</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>%1 の Trilead</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1に Subversion クライアントがありません: %2 が不足</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>なくてもサーバーは起動しますが、エラーを 1 件ログに出し、何も同期しません。</translation>
     </message>
@@ -3677,14 +3657,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>Subversion クライアントが指定されていません</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>%1 の JAR が含まれていません</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit は Trilead とともに動作します。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5249,20 +5221,8 @@
         <translation>%1 は OSGi バンドルではないため、サーバーに無視されます</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>公開版の SVNKit ではなく、WSO2 の SVNKit バンドルを使ってください。</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>%1 を Maven Central (%2) から入手し、指定してください</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>WSO2 のクラスタリングガイドで案内されている独自の OSGi バンドル %1 と、%2 を入手し、両方を指定してください</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>%1 と %2 を使ってください</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5561,26 +5521,6 @@
         <translation>メールサーバー</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>アドレス</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>クラスターポート</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>ポートオフセット</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>ホスト名</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>管理ホスト名</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>全 %1 ノード</translation>
     </message>
@@ -5627,10 +5567,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>マウントする構成レジストリ</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>「%1」にはまだ対応していません。「%2」を使ってください</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6369,10 +6305,6 @@
         <translation>%1に %2 ドライバーがありません</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1に Subversion クライアントがありません: %2 が不足</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>完全なパスを入力してください</translation>
     </message>
@@ -6767,10 +6699,6 @@
         <translation>ダウンロードのチェックサムが一致しません</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>Maven では入手できません</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>このコンピューターに Maven がインストールされていません</translation>
     </message>
@@ -7036,6 +6964,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 は別のホスト %2 にあります。SSH 経由でデプロイするか、バンドルを作成してください</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>4g や 2048m のようなヒープサイズを入力してください</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>Java は %1 未満では起動しません。より大きいヒープサイズを入力してください</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>SVN クライアントライブラリ (各バンドルの README.md を参照)</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>テナントごとのフォルダーの使用</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>サーバー(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>データベースを置くサーバーの種類です。URL、ドライバー、名前、SQL 文がこれに従います。</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>ホスト(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>データベースサーバーのマシンで、すべてのデータソースの URL に入ります。どのノードからもこの名前で接続できなければなりません。localhost にすると、各ノードが自分のマシンのサーバーを探します。フェールオーバー用に複数ある場合は、カンマで区切って並べます。</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>ポート(&amp;O)</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>データベースサーバーのポートで、同じ URL に入ります。</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>ユーザー(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>すべてのノードから、これらのデータベースに対する全権限が必要です。</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>サービス(&amp;V)</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>サーバーのリスナーに登録されたサービスで、すべての URL に入ります。SID は :SID の形で書きます。</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>インスタンス(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>SQL Server の名前付きインスタンスで、すべての URL にポートの代わりに入ります。ポートで指定したインスタンスを使う場合は空のままにします。</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>URL(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>すべてのデータソースの JDBC URL で、ドライバーのオプションも含みます。パスワードは入れないでください。</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>データベース(&amp;B)</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>イベントのデータベースです。analytics-datasources.xml の WSO2_ANALYTICS_EVENT_STORE_DB の URL に入ります。ないと、どのノードの分析サービスも起動しません。</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase マスター(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>マスターの名前とポートで、analytics-datasources.xml の hbase.master です。HBase のクライアントは ZooKeeper を通じてマスターを見つけます。両者の食い違いはテストで分かります。</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>これらすべてのホストのポートです。通常は 2181 です。analytics-datasources.xml の hbase.zookeeper.property.clientPort を設定します。</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>HDFS NameNode(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs:// と NameNode の名前とポートで、analytics-datasources.xml の fs.default.name です。</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>データフォルダー(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>analytics-datasources.xml の dfs.data.dir です。Hadoop の各マシンが HDFS の担当分を置く場所で、マシン自身の設定と同じです。</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>リポジトリ URL(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>全ノードの carbon.xml の SvnUrl です。ここに接続できないノードには、デプロイしたものが届きません。</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>ユーザー(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>全ノードの carbon.xml の SvnUser です。書き込み権限がないと何もコミットされません。</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>URL にテナント ID を付ける(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>全ノードの carbon.xml の SvnUrlAppendTenantId です。オフにすると全テナントが 1 つのフォルダーを共有し、アーティファクトが混ざります。</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>コミットするノード(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>carbon.xml の AutoCommit です。このノードでオン、ほかのすべてのノードでオフになります。デプロイはこのノードだけで行ってください。別のノードにデプロイしたものはそのノードに留まります。</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>クラスタードメイン(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>全ノードの axis2.xml にあるクラスターのドメインです。異なるドメインのノードは起動しますが、参加することはありません。</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>パスワードを Secure Vault に保存(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>設定ファイルにはパスワードの代わりにエイリアスが入ります。ノードで ciphertool.sh を実行するまで、サーバーはパスワードを読めません。</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark マスター(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>アナライザーの spark-defaults.conf の carbon.spark.master.count です。Spark はこの数のアナライザーが動くまで待ちます。多すぎるといつまでも起動しません。</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>シンボリックリンク(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>アナライザーの spark-defaults.conf の carbon.das.symbolic.link です。リンクがないか別の場所を指していると、Spark はサーバーのライブラリを見つけられません。すべてのインストールフォルダーのパスが同じなら空のままにします。</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>イベント処理の状態を永続化(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>レシーバーの event-processor.xml で永続化を設定します。サーバーは cep_persistence のファイルを削除しません。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>receiver1 のような短い名前です。バンドルの名前になり、どの一覧でもノードを表します。製品のファイルには入りません。</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>アドレス</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>axis2.xml の localMemberHost で、ほかの全ノードのメンバー一覧の 1 行にもなります。localhost や、ほかのノードから接続できないアドレスでは、ノードは孤立したままです。</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>クラスターポート</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>axis2.xml の localMemberPort です。オフセットの影響を受けません。全ノード間で開いている必要があり、同じアドレスの 2 ノードには別々のポートが必要です。</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>ポートオフセット</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>carbon.xml の Offset で、サーバーのポートに加算されます。同じマシンのノードには、ポートが重ならないオフセットが必要です。重なると後から起動したほうが起動できません。</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>ヒープサイズ</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>wso2server.sh の -Xmx を設定します (例: 4g、2048m)。空欄なら現在のサイズのままです。</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>ホスト名</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>carbon.xml の HostName です。利用者やクライアントに渡されるリンクの名前です。解決できないと、リンク先を開けません。</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>管理ホスト名</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>carbon.xml の MgtHostName で、管理コンソールの名前です。</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>データベース</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>ノード自身のレジストリです。master-datasources.xml の WSO2_CARBON_DB に当たります。2 つのノードが 1 つのデータベースを使うと、互いのレジストリを壊します。「データベース」ページで各レジストリをインストールフォルダーに置いている間は使われません。</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>インストールフォルダー</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>展開した製品パックがあるノード上のフォルダーです (DAS_HOME)。</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>設定の引き継ぎ元</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>新しいノードや失われたノードの場合: 設定、キーストア、jar の引き継ぎ元のノードです。</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>利用者: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>「jar をダウンロード」または bundle --fetch-jars で取得してください</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>%1 の SVN クライアントライブラリを使う</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>%1 のヒープサイズが無効です: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>Java がサーバーを起動するには 256m 以上が必要です。</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1には SVN クライアントライブラリが必要です</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1には SVN クライアントライブラリが必要です</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>イベントを受信して保存します。-receiverNode で起動します。1 つもないと、クラスターにイベントが入りません。</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>保存されたイベントを検索できるようにします。-indexerNode で起動します。1 つもないと、検索しても何も見つかりません。</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Spark スクリプトを実行します。-analyzerNode で起動します。1 つもないと何も集計されません。</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>結果を利用者に表示します。</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>管理コンソールのポートで、オフセットから計算されます。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>「%1」は数値ではありません</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 は計算で決まります</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>「%1」は「はい」でも「いいえ」でもありません</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7133,80 +7385,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>クラスタードメイン(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>クラスタードメインの変更</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>全ノードの axis2.xml にあるクラスターのドメインです。異なるドメインのノードは起動しますが、参加することはありません。</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>ノードは同じドメインのメンバーにだけ参加します。</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark マスター(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Spark マスターの変更</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>アナライザーの spark-defaults.conf の carbon.spark.master.count です。Spark はこの数のアナライザーが動くまで待ちます。多すぎるといつまでも起動しません。</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>1 つが動作し、もう 1 つが引き継ぎます。マスターがアナライザーより多いと Spark は起動しません。</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>シンボリックリンク(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>シンボリックリンクの変更</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>アナライザーの spark-defaults.conf の carbon.das.symbolic.link です。リンクがないか別の場所を指していると、Spark はサーバーのライブラリを見つけられません。すべてのインストールフォルダーのパスが同じなら空のままにします。</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>全ノードで同じパスで、それぞれ自分のインストールフォルダーを指します。</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>イベント処理の状態を永続化(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>永続化の選択</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>レシーバーの event-processor.xml で永続化を設定します。サーバーは cep_persistence のファイルを削除しません。</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>HA モードのレシーバーは、再起動後にクエリを再開します。</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>パスワードを Secure Vault に保存(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Secure Vault の選択</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>設定ファイルにはパスワードの代わりにエイリアスが入ります。ノードで ciphertool.sh を実行するまで、サーバーはパスワードを読めません。</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7550,6 +7742,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>ノードには %1 も必要です。</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>zip 1 つで 1 ノードを設定します。そのノードで展開し、das-setup/README.md に従ってください。</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>手順の順序は cluster/RUNBOOK.md にあります。</translation>
     </message>
 </context>
 <context>
@@ -8058,18 +8258,6 @@ before: %2</source>
         <translation>データベース</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>ホスト(&amp;H)</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>ポート(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>ユーザー(&amp;U)</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>パスワード(&amp;W)</translation>
     </message>
@@ -8106,14 +8294,6 @@ before: %2</source>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>データベースを作成しています。作業を続けられます。</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>サーバー(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>サービス(&amp;V)</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8212,6 +8392,12 @@ before: %2</source>
     <message>
         <source>The test changes nothing.</source>
         <translation>テストでは何も変更されません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n 個のデータベースを作成しました。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8424,34 +8610,6 @@ before: %2</source>
         <translation>なし(&amp;O)</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>すべてのアーティファクトを全ノードに手動でデプロイしなければなりません。</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>リポジトリ URL(&amp;U)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>リポジトリ URL の変更</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>URL にテナント ID を付ける(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>URL のテナント ID の変更</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>ユーザー(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>リポジトリのユーザーの変更</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>パスワード(&amp;W)</translation>
     </message>
@@ -8488,18 +8646,6 @@ before: %2</source>
         <translation>新しい SVN クライアントライブラリ</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>全ノードの carbon.xml の SvnUrl です。ここに接続できないノードには、デプロイしたものが届きません。</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>全ノードの carbon.xml の SvnUrlAppendTenantId です。オフにすると全テナントが 1 つのフォルダーを共有し、アーティファクトが混ざります。</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>全ノードの carbon.xml の SvnUser です。書き込み権限がないと何もコミットされません。</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>SVN クライアントライブラリ</translation>
     </message>
@@ -8520,16 +8666,8 @@ before: %2</source>
         <translation>SVN クライアントライブラリの削除</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>コミットするノード(&amp;G)</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>コミットするノードの変更</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>carbon.xml の AutoCommit です。このノードでオン、ほかのすべてのノードでオフになります。デプロイはこのノードだけで行ってください。別のノードにデプロイしたものはそのノードに留まります。</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>最初はこれで十分です。各アーティファクトを全ノードに自分でデプロイします。</translation>
     </message>
 </context>
 <context>
@@ -8713,46 +8851,6 @@ before: %2</source>
         <translation>ZooKeeper クォーラムの変更</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>ポート(&amp;O)</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>ZooKeeper ポートの変更</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase マスター(&amp;S)</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>HBase マスターの変更</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS NameNode(&amp;E)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>HDFS アドレスの変更</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>データフォルダー(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>HDFS データフォルダーの変更</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>データベース(&amp;B)</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>イベントストアのデータベースの変更</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>何も書き込んでいません。</translation>
     </message>
@@ -8765,32 +8863,12 @@ before: %2</source>
         <translation>analytics-datasources.xml の hbase.zookeeper.quorum を設定します。ホストはカンマで区切ります。</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>これらすべてのホストのポートです。通常は 2181 です。analytics-datasources.xml の hbase.zookeeper.property.clientPort を設定します。</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>マスターの名前とポートで、analytics-datasources.xml の hbase.master です。HBase のクライアントは ZooKeeper を通じてマスターを見つけます。両者の食い違いはテストで分かります。</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs:// と NameNode の名前とポートで、analytics-datasources.xml の fs.default.name です。</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>イベントのデータベースです。analytics-datasources.xml の WSO2_ANALYTICS_EVENT_STORE_DB の URL に入ります。ないと、どのノードの分析サービスも起動しません。</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase は大量のイベント向けで、稼働中の Hadoop クラスターが必要です。そのホストは名前で応答するため、全ノードで名前を解決できなければなりません。テストや少量のイベントには %1 で十分です。</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>すべてのノードで共有します。サーバーが初回起動時にテーブルを作成します。</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>analytics-datasources.xml の dfs.data.dir です。Hadoop の各マシンが HDFS の担当分を置く場所で、マシン自身の設定と同じです。</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8857,6 +8935,13 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>場所を空けたファイルは、名前の末尾に ~ を付けて残してあります。</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>%1 の変更</translation>
     </message>
 </context>
 <context>
@@ -9799,133 +9884,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>ノードを確認(&amp;K)</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>ノード</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>レシーバー</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>インデクサー</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>アナライザー</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>ダッシュボード</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>アドレス</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>クラスターポート</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>ポートオフセット</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>ホスト名</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>管理ホスト名</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>データベース</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>インストールフォルダー</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>「%1」は数値ではありません</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 は計算で決まります</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>「%1」は「はい」でも「いいえ」でもありません</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>receiver1 のような短い名前です。バンドルの名前になり、どの一覧でもノードを表します。製品のファイルには入りません。</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>イベントを受信して保存します。-receiverNode で起動します。1 つもないと、クラスターにイベントが入りません。</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>保存されたイベントを検索できるようにします。-indexerNode で起動します。1 つもないと、検索しても何も見つかりません。</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Spark スクリプトを実行します。-analyzerNode で起動します。1 つもないと何も集計されません。</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>結果を利用者に表示します。</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>axis2.xml の localMemberHost で、ほかの全ノードのメンバー一覧の 1 行にもなります。localhost や、ほかのノードから接続できないアドレスでは、ノードは孤立したままです。</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>axis2.xml の localMemberPort です。オフセットの影響を受けません。全ノード間で開いている必要があり、同じアドレスの 2 ノードには別々のポートが必要です。</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>carbon.xml の Offset で、サーバーのポートに加算されます。同じマシンのノードには、ポートが重ならないオフセットが必要です。重なると後から起動したほうが起動できません。</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>管理コンソールのポートで、オフセットから計算されます。</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>carbon.xml の HostName です。利用者やクライアントに渡されるリンクの名前です。解決できないと、リンク先を開けません。</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>carbon.xml の MgtHostName で、管理コンソールの名前です。</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>展開した製品パックがあるノード上のフォルダーです (DAS_HOME)。</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>ノード自身のレジストリです。master-datasources.xml の WSO2_CARBON_DB に当たります。2 つのノードが 1 つのデータベースを使うと、互いのレジストリを壊します。「データベース」ページで各レジストリをインストールフォルダーに置いている間は使われません。</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>設定の引き継ぎ元</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>新しいノードや失われたノードの場合: 設定、キーストア、jar の引き継ぎ元のノードです。</translation>
     </message>
 </context>
 <context>
@@ -10973,6 +10931,12 @@ before: %2</source>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>何も変更されていません。誰かがデプロイ中なら待ってください。そうでなければ、このデプロイで置き換えられます。</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>残り約 %n 分です。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11071,14 +11035,6 @@ before: %2</source>
         <translation>&lt;データベース&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>サーバーの種類の変更</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>データベースを置くサーバーの種類です。URL、ドライバー、名前、SQL 文がこれに従います。</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>ドライバーを選択(&amp;D)...</translation>
     </message>
@@ -11087,64 +11043,8 @@ before: %2</source>
         <translation>JDBC ドライバーの JAR です。パックには含まれていません。各インストールフォルダーに入ります。</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>データベースホストの変更</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>データベースサーバーのマシンで、すべてのデータソースの URL に入ります。どのノードからもこの名前で接続できなければなりません。localhost にすると、各ノードが自分のマシンのサーバーを探します。フェールオーバー用に複数ある場合は、カンマで区切って並べます。</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>データベースポートの変更</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>データベースサーバーのポートで、同じ URL に入ります。</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>サービスの変更</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>サーバーのリスナーに登録されたサービスで、すべての URL に入ります。SID は :SID の形で書きます。</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>インスタンス(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>インスタンスの変更</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>SQL Server の名前付きインスタンスで、すべての URL にポートの代わりに入ります。ポートで指定したインスタンスを使う場合は空のままにします。</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>URL(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>URL の変更</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>すべてのデータソースの JDBC URL で、ドライバーのオプションも含みます。パスワードは入れないでください。</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>ホストとポートを使う(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>データベースユーザーの変更</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>すべてのノードから、これらのデータベースに対する全権限が必要です。</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12271,6 +12171,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>既存のレコードを 1 回で書き込みます (PostgreSQL 9.5 以降)</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>サーバーが使用できる最大メモリ</translation>
     </message>
 </context>
 </TS>

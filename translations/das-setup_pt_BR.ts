@@ -515,10 +515,6 @@
         <translation>o usuário do Subversion</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>SvnUrlAppendTenantId do sincronizador de implantação</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>o uso do Secure Vault</translation>
     </message>
@@ -2555,10 +2551,6 @@
         <translation>Páginas do Spark %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>Pessoas: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>As portas diferem pelo offset</translation>
     </message>
@@ -3308,18 +3300,6 @@
         <translation>Todos os nós receberiam estas configurações, a menos que o plano as altere.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>SVNKit em %1</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>Trilead em %1</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1 não tem cliente Subversion: falta %2</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>Sem ele o servidor inicia, registra um erro no log e não sincroniza nada.</translation>
     </message>
@@ -3678,14 +3658,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>Nenhum cliente Subversion foi indicado</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>O jar %1 não está entre eles</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>O SVNKit funciona com o Trilead ao lado.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5251,20 +5223,8 @@
         <translation>%1 não é um bundle OSGi: os servidores o ignoram</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>Use o bundle SVNKit da WSO2, não o SVNKit público.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>Baixe %1 do Maven Central (%2) e indique-o</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>Baixe %1, o bundle da própria WSO2 a que leva o guia de clustering dela, e %2, e indique os dois</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>Use %1 e %2</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5563,26 +5523,6 @@
         <translation>o servidor de e-mail</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>o endereço</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>a porta do cluster</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>o offset de portas</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>o nome de host</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>o nome de host de gerenciamento</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>todos (%1)</translation>
     </message>
@@ -5629,10 +5569,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>o registro de configuração montado</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>“%1” ainda não é compatível; use “%2”</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6373,10 +6309,6 @@
         <translation>%1 não têm driver do %2</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1 não têm cliente Subversion: falta %2</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>Informe o caminho completo</translation>
     </message>
@@ -6772,10 +6704,6 @@
         <translation>O download tem uma soma de verificação incorreta</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>Indisponível pelo Maven</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>O Maven não está instalado neste computador</translation>
     </message>
@@ -7042,6 +6970,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 está em outro host, %2; implante por SSH ou crie bundles</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>Informe um tamanho de heap como 4g ou 2048m</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>O Java não inicia com menos de %1; informe um tamanho de heap maior</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>Bibliotecas cliente do SVN, como descrito no README.md de cada bundle</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>o uso de uma pasta por tenant</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>S&amp;ervidor</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>Onde ficam os bancos de dados. A URL, o driver, os nomes e as instruções dependem disso.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>&amp;Host</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>A máquina do servidor de banco de dados, na URL de cada fonte de dados. Todos os nós devem alcançá-la com este nome: com localhost, cada um procuraria um servidor próprio. Se houver vários para failover, ficam um após o outro, separados por vírgulas.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>&amp;Porta</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>A porta do servidor de banco de dados, nas mesmas URLs.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>&amp;Usuário</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>Precisa de todos os privilégios nestes bancos de dados, a partir de cada nó.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>Serv&amp;iço</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>O serviço que o listener do servidor conhece, em cada URL. Um SID é escrito como :SID.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>Instâ&amp;ncia</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>Uma instância nomeada do SQL Server, em cada URL no lugar da porta. Deixe-a vazia para a que está nessa porta.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>UR&amp;L</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>A URL JDBC de cada fonte de dados, com as opções do driver. Nenhuma senha deve estar nela.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>&amp;Banco de dados</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>O banco de dados dos eventos, na URL de WSO2_ANALYTICS_EVENT_STORE_DB em analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase ma&amp;ster</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>O nome e a porta do master: hbase.master em analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>A porta em todos estes hosts, normalmente 2181. Define hbase.zookeeper.property.clientPort em analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>NameNod&amp;e do HDFS</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs://, nome e porta do NameNode: fs.default.name em analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>Pasta de &amp;dados</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>dfs.data.dir em analytics-datasources.xml: onde as máquinas do Hadoop guardam sua parte do HDFS, conforme a configuração delas.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>&amp;URL do repositório</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>SvnUrl no carbon.xml de cada nó. Um nó que não a alcança não recebe nada do que é implantado.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>Usuár&amp;io</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>SvnUser no carbon.xml de cada nó. Sem permissão de gravação, não é feito nenhum commit.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>Acrescentar o id do &amp;tenant à URL</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>SvnUrlAppendTenantId no carbon.xml de cada nó. Sem isso, todos os tenants compartilham uma só pasta e seus artefatos se misturam.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>Nó que faz &amp;commit</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>AutoCommit em carbon.xml: ativado neste nó, desativado em todos os outros. Implante somente aqui; o que é implantado em outro nó fica lá.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>&amp;Domínio do cluster</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>O domínio do cluster no axis2.xml de cada nó. Um nó com outro domínio inicia, mas nunca se une ao cluster.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>Manter senhas no S&amp;ecure Vault</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>Os arquivos de configuração recebem aliases em vez de senhas. Até que ciphertool.sh seja executado em um nó, o servidor dele não consegue lê-las.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>&amp;Masters do Spark</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>carbon.spark.master.count no spark-defaults.conf dos analisadores. O Spark espera até que esse número de analisadores esteja em execução: com um número alto demais, nunca inicia.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>&amp;Link simbólico</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>carbon.das.symbolic.link no spark-defaults.conf dos analisadores. Onde o link falta ou leva a outro lugar, o Spark não encontra as bibliotecas do servidor. Deixe vazio se todos os diretórios de instalação têm o mesmo caminho.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>Persistir o estado do pro&amp;cessamento de eventos</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Define a persistência em event-processor.xml dos receptores. O servidor nunca apaga seus arquivos em cep_persistence.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nó</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>Um nome curto, como receiver1. Identifica o bundle e o nó em todas as listas; nenhum arquivo do produto o contém.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Endereço</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>localMemberHost em axis2.xml e uma linha da lista de membros de todos os outros nós. Com localhost, ou com um endereço que os outros não alcançam, o nó fica sozinho.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>Porta do cluster</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>localMemberPort em axis2.xml; o offset não a desloca. Deve estar aberta entre todos os nós, e dois nós em um mesmo endereço precisam de portas diferentes.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>Offset de portas</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>Offset em carbon.xml, somado às portas do servidor. Nós em uma mesma máquina precisam de offsets com que nenhuma porta coincida; caso contrário, o segundo não inicia.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>Tamanho do heap</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>Define -Xmx em wso2server.sh, como 4g ou 2048m. Deixe vazio para manter o tamanho atual.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>Nome de host</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>HostName em carbon.xml: o nome nos links que pessoas e clientes recebem. Onde ele não é resolvido, os links não levam a lugar nenhum.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>Nome de host de gerenciamento</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>MgtHostName em carbon.xml: o nome do console de gerenciamento.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Banco de dados</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>O próprio registro do nó: WSO2_CARBON_DB em master-datasources.xml. Dois nós com o mesmo banco de dados estragam o registro um do outro. Não é usado enquanto a página “Bancos de dados” mantiver cada registro no seu diretório de instalação.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>Diretório de instalação</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>A pasta no nó que contém o pacote do produto descompactado (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>Configurações de</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>Para um nó novo ou perdido: o nó do qual ele recebe a configuração, as keystores e os jars.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>Usuários: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Obtenha-as com &quot;Baixar jars&quot; ou com bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>Usar as bibliotecas cliente do SVN em %1</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>O tamanho do heap de %1 não é válido: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>O Java precisa de pelo menos 256m para iniciar o servidor.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1 precisa das bibliotecas cliente do SVN</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1 precisam das bibliotecas cliente do SVN</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>Recebe eventos e os armazena; iniciado com -receiverNode.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>Torna pesquisáveis os eventos armazenados; iniciado com -indexerNode.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Executa os scripts do Spark; iniciado com -analyzerNode.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>Mostra os resultados às pessoas.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>A porta do console de gerenciamento, calculada a partir do offset.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>“%1” não é um número</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 é calculado</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>“%1” não é sim nem não</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7140,80 +7392,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>&amp;Domínio do cluster</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>alteração do domínio do cluster</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>O domínio do cluster no axis2.xml de cada nó. Um nó com outro domínio inicia, mas nunca se une ao cluster.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>Os nós só se unem a membros do mesmo domínio.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>&amp;Masters do Spark</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>alteração dos masters do Spark</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>carbon.spark.master.count no spark-defaults.conf dos analisadores. O Spark espera até que esse número de analisadores esteja em execução: com um número alto demais, nunca inicia.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>Um trabalha, o outro assume. Mais masters que analisadores impediriam o Spark de iniciar.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>&amp;Link simbólico</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>alteração do link simbólico</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>carbon.das.symbolic.link no spark-defaults.conf dos analisadores. Onde o link falta ou leva a outro lugar, o Spark não encontra as bibliotecas do servidor. Deixe vazio se todos os diretórios de instalação têm o mesmo caminho.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>O mesmo caminho em todos os nós, cada um apontando para seu próprio diretório de instalação.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>Persistir o estado do pro&amp;cessamento de eventos</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>escolha da persistência</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Define a persistência em event-processor.xml dos receptores. O servidor nunca apaga seus arquivos em cep_persistence.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>No modo HA, os receptores retomam suas consultas após um reinício.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>Manter senhas no S&amp;ecure Vault</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>escolha do Secure Vault</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>Os arquivos de configuração recebem aliases em vez de senhas. Até que ciphertool.sh seja executado em um nó, o servidor dele não consegue lê-las.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7569,6 +7761,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>Os nós também precisam de %1.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>Cada zip configura um nó. Descompacte-o nele e siga das-setup/README.md.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>A ordem das etapas está em cluster/RUNBOOK.md.</translation>
     </message>
 </context>
 <context>
@@ -8083,18 +8283,6 @@ antes: %2</translation>
         <translation>Bancos de dados</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>&amp;Host</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>&amp;Porta</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>&amp;Usuário</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>&amp;Senha</translation>
     </message>
@@ -8132,14 +8320,6 @@ antes: %2</translation>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>Criando os bancos de dados. Você pode continuar trabalhando.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>S&amp;ervidor</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>Serv&amp;iço</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8241,6 +8421,13 @@ antes: %2</translation>
     <message>
         <source>The test changes nothing.</source>
         <translation>O teste não altera nada.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n banco de dados criado.</numerusform>
+            <numerusform>%n bancos de dados criados.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8455,34 +8642,6 @@ antes: %2</translation>
         <translation>&amp;Nenhum</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>Cada artefato deve ser implantado manualmente em cada nó.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>&amp;URL do repositório</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>alteração da URL do repositório</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>Acrescentar o id do &amp;tenant à URL</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>alteração do id do tenant na URL</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>Usuár&amp;io</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>alteração do usuário do repositório</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>Sen&amp;ha</translation>
     </message>
@@ -8519,18 +8678,6 @@ antes: %2</translation>
         <translation>nova biblioteca do cliente SVN</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>SvnUrl no carbon.xml de cada nó. Um nó que não a alcança não recebe nada do que é implantado.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>SvnUrlAppendTenantId no carbon.xml de cada nó. Sem isso, todos os tenants compartilham uma só pasta e seus artefatos se misturam.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>SvnUser no carbon.xml de cada nó. Sem permissão de gravação, não é feito nenhum commit.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>Bibliotecas do cliente SVN</translation>
     </message>
@@ -8551,16 +8698,8 @@ antes: %2</translation>
         <translation>remoção de uma biblioteca do cliente SVN</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>Nó que faz &amp;commit</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>mudança do nó que faz commit</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>AutoCommit em carbon.xml: ativado neste nó, desativado em todos os outros. Implante somente aqui; o que é implantado em outro nó fica lá.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>Basta para começar: você implanta cada artefato em cada nó.</translation>
     </message>
 </context>
 <context>
@@ -8745,46 +8884,6 @@ antes: %2</translation>
         <translation>alteração do quórum do ZooKeeper</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>&amp;Porta</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>alteração da porta do ZooKeeper</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase ma&amp;ster</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>alteração do HBase master</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>NameNod&amp;e do HDFS</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>alteração do endereço do HDFS</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>Pasta de &amp;dados</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>alteração da pasta de dados do HDFS</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>&amp;Banco de dados</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>alteração do banco de dados do armazenamento de eventos</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>Nada foi gravado.</translation>
     </message>
@@ -8797,32 +8896,12 @@ antes: %2</translation>
         <translation>Define hbase.zookeeper.quorum em analytics-datasources.xml. Separe os hosts com vírgulas.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>A porta em todos estes hosts, normalmente 2181. Define hbase.zookeeper.property.clientPort em analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>O nome e a porta do master: hbase.master em analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, nome e porta do NameNode: fs.default.name em analytics-datasources.xml.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>O banco de dados dos eventos, na URL de WSO2_ANALYTICS_EVENT_STORE_DB em analytics-datasources.xml.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>O HBase é para grandes volumes de eventos e precisa de um cluster Hadoop em execução; seus hosts respondem com nomes, que todos os nós devem resolver. O %1 basta para um teste ou para poucos eventos.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>Todos os nós o compartilham. Os servidores criam suas tabelas no primeiro início.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>dfs.data.dir em analytics-datasources.xml: onde as máquinas do Hadoop guardam sua parte do HDFS, conforme a configuração delas.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8889,6 +8968,13 @@ antes: %2</translation>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>O que teve de dar lugar é mantido, com ~ no fim do nome.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>alteração de %1</translation>
     </message>
 </context>
 <context>
@@ -9864,133 +9950,6 @@ antes: %2</translation>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>Veri&amp;ficar nós</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>Receptor</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>Indexador</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>Analisador</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>Dashboard</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Endereço</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>Porta do cluster</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>Offset de portas</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>Nome de host</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>Nome de host de gerenciamento</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>Banco de dados</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>Diretório de instalação</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” não é um número</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 é calculado</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>“%1” não é sim nem não</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>Um nome curto, como receiver1. Identifica o bundle e o nó em todas as listas; nenhum arquivo do produto o contém.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>Recebe eventos e os armazena; iniciado com -receiverNode.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>Torna pesquisáveis os eventos armazenados; iniciado com -indexerNode.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Executa os scripts do Spark; iniciado com -analyzerNode.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>Mostra os resultados às pessoas.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>localMemberHost em axis2.xml e uma linha da lista de membros de todos os outros nós. Com localhost, ou com um endereço que os outros não alcançam, o nó fica sozinho.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>localMemberPort em axis2.xml; o offset não a desloca. Deve estar aberta entre todos os nós, e dois nós em um mesmo endereço precisam de portas diferentes.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>Offset em carbon.xml, somado às portas do servidor. Nós em uma mesma máquina precisam de offsets com que nenhuma porta coincida; caso contrário, o segundo não inicia.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>A porta do console de gerenciamento, calculada a partir do offset.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>HostName em carbon.xml: o nome nos links que pessoas e clientes recebem. Onde ele não é resolvido, os links não levam a lugar nenhum.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>MgtHostName em carbon.xml: o nome do console de gerenciamento.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>A pasta no nó que contém o pacote do produto descompactado (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>O próprio registro do nó: WSO2_CARBON_DB em master-datasources.xml. Dois nós com o mesmo banco de dados estragam o registro um do outro. Não é usado enquanto a página “Bancos de dados” mantiver cada registro no seu diretório de instalação.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>Configurações de</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>Para um nó novo ou perdido: o nó do qual ele recebe a configuração, as keystores e os jars.</translation>
     </message>
 </context>
 <context>
@@ -11056,6 +11015,13 @@ antes: %2</translation>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>Nada foi alterado. Se alguém está implantando agora, espere. Caso contrário, esta implantação pode substituí-la.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>Falta cerca de %n minuto.</numerusform>
+            <numerusform>Faltam cerca de %n minutos.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11154,14 +11120,6 @@ antes: %2</translation>
         <translation>&lt;banco de dados&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>alteração do tipo de servidor</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>Onde ficam os bancos de dados. A URL, o driver, os nomes e as instruções dependem disso.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>Escolher &amp;driver...</translation>
     </message>
@@ -11170,64 +11128,8 @@ antes: %2</translation>
         <translation>O jar do driver JDBC, que nenhum pacote contém. Vai para cada diretório de instalação.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>alteração do host do banco de dados</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>A máquina do servidor de banco de dados, na URL de cada fonte de dados. Todos os nós devem alcançá-la com este nome: com localhost, cada um procuraria um servidor próprio. Se houver vários para failover, ficam um após o outro, separados por vírgulas.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>alteração da porta do banco de dados</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>A porta do servidor de banco de dados, nas mesmas URLs.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>alteração do serviço</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>O serviço que o listener do servidor conhece, em cada URL. Um SID é escrito como :SID.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>Instâ&amp;ncia</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>alteração da instância</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>Uma instância nomeada do SQL Server, em cada URL no lugar da porta. Deixe-a vazia para a que está nessa porta.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>UR&amp;L</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>alteração da URL</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>A URL JDBC de cada fonte de dados, com as opções do driver. Nenhuma senha deve estar nela.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>Usar host e po&amp;rta</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>alteração do usuário do banco de dados</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>Precisa de todos os privilégios nestes bancos de dados, a partir de cada nó.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12361,6 +12263,10 @@ Solte o log na linha do seu nó.</translation>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>Grava de uma só vez os registros que já existem, a partir do PostgreSQL 9.5</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>A memória máxima que o servidor pode usar</translation>
     </message>
 </context>
 </TS>

@@ -515,10 +515,6 @@
         <translation>Subversion පරිශීලකයා</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>යෙදවුම් සමමුහුර්තකයේ SvnUrlAppendTenantId</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault භාවිතය</translation>
     </message>
@@ -2555,10 +2551,6 @@
         <translation>Spark පිටු %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>පුද්ගලයන්: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>ඔෆ්සෙට් අගය අනුව තොටවල් වෙනස් වේ</translation>
     </message>
@@ -3308,18 +3300,6 @@
         <translation>සැලැස්ම ඒවා වෙනස් නොකරන්නේ නම් සෑම නෝඩයකටම මෙම සැකසුම් ලැබේ.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>%1 තුළ SVNKit</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>%1 තුළ Trilead</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1 හි Subversion සේවාග්‍රාහකයක් නැත: %2 නැත</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>එය නොමැතිව සේවාදායකය ආරම්භ වේ, එක් දෝෂයක් ලොගයේ ලියයි, කිසිවක් සමමුහුර්ත නොකරයි.</translation>
     </message>
@@ -3678,14 +3658,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>Subversion සේවාග්‍රාහකයක් නම් කර නැත</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>%1 jar ගොනුව ඒ අතර නැත</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit ක්‍රියා කිරීමට ඒ සමඟ Trilead අවශ්‍යය.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5251,20 +5223,8 @@
         <translation>%1 OSGi bundle එකක් නොවේ: සේවාදායක එය අත්හරියි</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>පොදු SVNKit නොව WSO2 හි SVNKit bundle එක භාවිතා කරන්න.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>Maven Central (%2) වෙතින් %1 ලබාගෙන එය නම් කරන්න</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>%1 (WSO2 හි පොකුරු මාර්ගෝපදේශය යොමු කරන, WSO2 සාදන bundle එක) සහ %2 ලබාගෙන, දෙකම නම් කරන්න</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>%1 සහ %2 භාවිත කරන්න</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5563,26 +5523,6 @@
         <translation>තැපැල් සේවාදායකය</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>ලිපිනය</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>පොකුරේ තොට</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>තොට ඔෆ්සෙට් අගය</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>ධාරක නාමය</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>කළමනාකරණ ධාරක නාමය</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>සියල්ල (%1)</translation>
     </message>
@@ -5629,10 +5569,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>සවි කළ configuration රෙජිස්ට්‍රිය</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>“%1” සඳහා තවම සහාය නැත; “%2” භාවිත කරන්න</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6373,10 +6309,6 @@
         <translation>%1 හි %2 ධාවකයක් නැත</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1 හි Subversion සේවාග්‍රාහකයක් නැත: %2 නැත</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>සම්පූර්ණ පෙත ඇතුළත් කරන්න</translation>
     </message>
@@ -6772,10 +6704,6 @@
         <translation>බාගැනීමේ checksum අගය වැරදියි</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>Maven හරහා ලබා ගත නොහැක</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>මෙම පරිගණකයේ Maven ස්ථාපනය කර නැත</translation>
     </message>
@@ -7042,6 +6970,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 ඇත්තේ වෙනත් ධාරකයක (%2) ය; SSH හරහා යොදවන්න, නැතහොත් බන්ඩල සාදන්න</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>4g හෝ 2048m වැනි heap ප්‍රමාණයක් ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>%1 ට අඩුවෙන් Java ආරම්භ නොවේ; විශාල heap ප්‍රමාණයක් ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>එක් එක් බන්ඩලයේ README.md විස්තර කරන පරිදි SVN සේවාග්‍රාහක පුස්තකාල</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>එක් එක් tenant සඳහා ෆෝල්ඩරයක් භාවිතය</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>සේවාදායකය(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>දත්ත සමුදා ඇති සේවාදායක වර්ගය. URL, ධාවකය, නම් සහ විධාන එය අනුව වෙනස් වේ.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>ධාරකය(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>සෑම දත්ත මූලාශ්‍රයකම URL හි ඇති, දත්ත සමුදා සේවාදායකයේ යන්ත්‍රය. සෑම නෝඩයක්ම මෙම නමින් එයට ළඟා විය යුතුය: localhost යෙදුවහොත් එක් එක් නෝඩය තමන්ගේම සේවාදායකයක් සොයනු ඇත. fail-over සඳහා ධාරක කිහිපයක් ඇත්නම්, කොමා යොදා එකක් පසුපස එකක් ලියන්න.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>තොට(&amp;O)</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>එම URL වලම ඇති, දත්ත සමුදා සේවාදායකයේ තොට.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>පරිශීලක(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>සෑම නෝඩයකින්ම මෙම දත්ත සමුදා සඳහා සියලු වරප්‍රසාද අවශ්‍යයි.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>සේවාව(&amp;V)</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>සේවාදායකයේ listener දන්නා සේවාව, සෑම URL එකකම. SID එකක් ලියන්නේ :SID ලෙසය.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>Instance(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>නම් කළ SQL Server instance එකක්, සෑම URL එකකම තොට වෙනුවට. එම තොටේ ඇති එක සඳහා හිස්ව තබන්න.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>URL(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>සෑම දත්ත මූලාශ්‍රයකම JDBC URL එක, ධාවකයේ විකල්ප සමඟ. එහි මුරපදයක් නොතිබිය යුතුය.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>දත්ත සමුදාය(&amp;B)</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>සිදුවීම් ඇති දත්ත සමුදාය, analytics-datasources.xml හි WSO2_ANALYTICS_EVENT_STORE_DB හි URL හි ඇති පරිදි.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase master(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>master හි නම සහ තොට: analytics-datasources.xml හි hbase.master.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>මෙම සියලු ධාරකවල තොට, සාමාන්‍යයෙන් 2181. analytics-datasources.xml හි hbase.zookeeper.property.clientPort සකසයි.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>HDFS NameNode(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs://, NameNode හි නම සහ තොට: analytics-datasources.xml හි fs.default.name.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>දත්ත ෆෝල්ඩරය(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>analytics-datasources.xml හි dfs.data.dir: Hadoop යන්ත්‍ර HDFS හි තම කොටස තබන තැන, ඒවායේම වින්‍යාසයේ ඇති පරිදි.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>කෝෂ්ඨයේ URL(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>සෑම නෝඩයකම carbon.xml හි SvnUrl. එයට ළඟා විය නොහැකි නෝඩයකට, යොදවන දෙයින් කිසිවක් නොලැබේ.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>පරිශීලක(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>සෑම නෝඩයකම carbon.xml හි SvnUser. ලිවීමේ අවසරය නොමැතිව කිසිවක් commit නොවේ.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>URL එකට tenant හැඳුනුම එක් කරන්න(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>සෑම නෝඩයකම carbon.xml හි SvnUrlAppendTenantId. එය නොමැතිව සියලු tenant එක් ෆෝල්ඩරයක් බෙදාගන්නා අතර ඔවුන්ගේ artifact මිශ්‍ර වේ.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>commit කරන නෝඩය (&amp;G)</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>carbon.xml හි AutoCommit: මෙම නෝඩයේ සක්‍රියයි, අනෙක් සියල්ලේ අක්‍රියයි. යොදවන්න මෙහි පමණි; වෙනත් නෝඩයක යොදවන දේ එහිම රැඳේ.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>පොකුරේ වසම(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>සෑම නෝඩයකම axis2.xml හි පොකුරේ වසම. වෙනත් වසමක් ඇති නෝඩයක් ආරම්භ වුවද කිසිදා එක් නොවේ.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>මුරපද Secure Vault හි තබාගන්න(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>වින්‍යාස ගොනුවලට මුරපද වෙනුවට අන්වර්ථ නාම ලැබේ. නෝඩයක ciphertool.sh ධාවනය කරන තෙක් එහි සේවාදායකයට ඒවා කියවිය නොහැක.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark master ගණන(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.spark.master.count. මෙතරම් Analyzer නෝඩ ගණනක් ධාවනය වන තෙක් Spark රැඳී සිටී: අංකය වැඩි නම් එය කිසිදා ආරම්භ නොවේ.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>සංකේත සබැඳිය(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.das.symbolic.link. සබැඳිය නැත්නම් හෝ වෙනත් තැනකට යොමු වේ නම්, Spark හට සේවාදායකයේ පුස්තකාල හමු නොවේ. සියලු ස්ථාපන ෆෝල්ඩරවල පෙත එකම නම් මෙය හිස්ව තබන්න.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>සිදුවීම් සැකසුම් තත්ත්වය සුරකින්න(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>Receiver වල event-processor.xml හි persistence සකසයි. සේවාදායකය cep_persistence හි ගොනු කිසිදා මකන්නේ නැත.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>නෝඩය</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>receiver1 වැනි කෙටි නමක්. එය සෑම ලැයිස්තුවකම බන්ඩලය සහ නෝඩය නම් කරයි; නිෂ්පාදනයේ කිසිදු ගොනුවක එය නැත.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>ලිපිනය</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>axis2.xml හි localMemberHost; අනෙක් සියලු නෝඩවල සාමාජික ලැයිස්තුවේ පේළියක් ද වේ. localhost හෝ අනෙක් නෝඩ ළඟා නොවන ලිපිනයක් නම් නෝඩය තනිව පවතී.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>පොකුරේ තොට</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>axis2.xml හි localMemberPort; ඔෆ්සෙට් අගය එය වෙනස් නොකරයි. එය සියලු නෝඩ අතර විවෘත විය යුතු අතර, එක් ලිපිනයක ඇති නෝඩ දෙකකට වෙනස් තොටවල් අවශ්‍යය.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>තොට ඔෆ්සෙට්</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>carbon.xml හි Offset; සේවාදායකයේ තොටවලට එකතු වේ. එක් යන්ත්‍රයක ඇති නෝඩවලට තොටවල් දෙකක් නොගැටෙන ඔෆ්සෙට් අගයන් අවශ්‍යය; නැතහොත් දෙවැන්න ආරම්භ නොවේ.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>Heap ප්‍රමාණය</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>wso2server.sh හි -Xmx සකසයි, උදා: 4g හෝ 2048m. දැනට ඇති ප්‍රමාණය තබා ගැනීමට හිස්ව තබන්න.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>ධාරක නාමය</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>carbon.xml හි HostName: පුද්ගලයන්ට සහ සේවාග්‍රාහකයන්ට ලැබෙන සබැඳිවල නම. එය විසඳෙන්නේ නැති තැන සබැඳි කිසිවකට යොමු නොවේ.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>කළමනාකරණ ධාරක නාමය</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>carbon.xml හි MgtHostName: කළමනාකරණ කොන්සෝලයේ නම.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>දත්ත සමුදාය</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>නෝඩයේම රෙජිස්ට්‍රිය: master-datasources.xml හි WSO2_CARBON_DB. නෝඩ දෙකක් එක් දත්ත සමුදායක් භාවිත කළහොත් එකිනෙකාගේ රෙජිස්ට්‍රිය නරක් කරයි. “දත්ත සමුදා” පිටුව සෑම රෙජිස්ට්‍රියක්ම home හි තබන තාක් එය භාවිත නොවේ.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>ස්ථාපන ෆෝල්ඩරය</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>දිගහැරි නිෂ්පාදන ඇසුරුම ඇති නෝඩයේ ෆෝල්ඩරය (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>සැකසුම් මූලාශ්‍රය</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>නව හෝ නැති වූ නෝඩයක් සඳහා: එයට වින්‍යාසය, යතුරු ගබඩා සහ jar ලබා දෙන නෝඩය.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>පරිශීලකයන්: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>&quot;jar බාගන්න&quot; හෝ bundle --fetch-jars මගින් ඒවා ලබා ගන්න</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>%1 හි ඇති SVN සේවාග්‍රාහක පුස්තකාල භාවිත කරන්න</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>%1 හි heap ප්‍රමාණය වලංගු නැත: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>සේවාදායකය ආරම්භ කිරීමට Java ට අවම වශයෙන් 256m අවශ්‍යයි.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1 සඳහා SVN සේවාග්‍රාහක පුස්තකාල අවශ්‍යයි</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1 සඳහා SVN සේවාග්‍රාහක පුස්තකාල අවශ්‍යයි</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>සිදුවීම් ලබාගෙන ගබඩා කරයි; -receiverNode සමඟ ආරම්භ වේ.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>ගබඩා කළ සිදුවීම් සෙවිය හැකි කරයි; -indexerNode සමඟ ආරම්භ වේ.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Spark ස්ක්‍රිප්ට ධාවනය කරයි; -analyzerNode සමඟ ආරම්භ වේ.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>ප්‍රතිඵල පරිශීලකයන්ට පෙන්වයි.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>ඔෆ්සෙට් අගයෙන් ගණනය කළ කළමනාකරණ කොන්සෝලයේ තොට.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>“%1” අංකයක් නොවේ</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 ගණනය කෙරේ</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>“%1” යනු yes හෝ no නොවේ</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7140,80 +7392,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>පොකුරේ වසම(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>පොකුරේ වසම වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>සෑම නෝඩයකම axis2.xml හි පොකුරේ වසම. වෙනත් වසමක් ඇති නෝඩයක් ආරම්භ වුවද කිසිදා එක් නොවේ.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>නෝඩ එක් වන්නේ එකම වසමේ සාමාජිකයන් සමඟ පමණි.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark master ගණන(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Spark master ගණන වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.spark.master.count. මෙතරම් Analyzer නෝඩ ගණනක් ධාවනය වන තෙක් Spark රැඳී සිටී: අංකය වැඩි නම් එය කිසිදා ආරම්භ නොවේ.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>එකක් ක්‍රියා කරයි, අනෙක ඊට ආදේශ වේ. Analyzer නෝඩවලට වඩා master තිබුණහොත් Spark ආරම්භ නොවේ.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>සංකේත සබැඳිය(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>සංකේත සබැඳිය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>Analyzer නෝඩවල spark-defaults.conf හි carbon.das.symbolic.link. සබැඳිය නැත්නම් හෝ වෙනත් තැනකට යොමු වේ නම්, Spark හට සේවාදායකයේ පුස්තකාල හමු නොවේ. සියලු ස්ථාපන ෆෝල්ඩරවල පෙත එකම නම් මෙය හිස්ව තබන්න.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>සෑම නෝඩයකම එකම පෙත; එකිනෙක යොමු වන්නේ තමාගේම ස්ථාපන ෆෝල්ඩරයටය.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>සිදුවීම් සැකසුම් තත්ත්වය සුරකින්න(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>තත්ත්වය තබාගැනීම තේරීම</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>Receiver වල event-processor.xml හි persistence සකසයි. සේවාදායකය cep_persistence හි ගොනු කිසිදා මකන්නේ නැත.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>HA ප්‍රකාරයේ Receiver නැවත ආරම්භයෙන් පසු විමසුම් දිගටම කරගෙන යයි.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>මුරපද Secure Vault හි තබාගන්න(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Secure Vault තේරීම</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>වින්‍යාස ගොනුවලට මුරපද වෙනුවට අන්වර්ථ නාම ලැබේ. නෝඩයක ciphertool.sh ධාවනය කරන තෙක් එහි සේවාදායකයට ඒවා කියවිය නොහැක.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7569,6 +7761,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>නෝඩවලට %1 ද අවශ්‍යයි.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>සෑම zip එකක්ම එක් නෝඩයක් වින්‍යාස කරයි. එය එහි දිග හැර das-setup/README.md අනුගමනය කරන්න.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>පියවරවල අනුපිළිවෙළ cluster/RUNBOOK.md හි ඇත.</translation>
     </message>
 </context>
 <context>
@@ -8083,18 +8283,6 @@ before: %2</source>
         <translation>දත්ත සමුදා</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>ධාරකය(&amp;H)</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>තොට(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>පරිශීලක(&amp;U)</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>මුරපදය(&amp;W)</translation>
     </message>
@@ -8132,14 +8320,6 @@ before: %2</source>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>දත්ත සමුදා සාදමින්. ඔබට දිගටම වැඩ කළ හැක.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>සේවාදායකය(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>සේවාව(&amp;V)</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8241,6 +8421,13 @@ before: %2</source>
     <message>
         <source>The test changes nothing.</source>
         <translation>පරීක්ෂාව කිසිවක් වෙනස් නොකරයි.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>දත්ත සමුදා %nක් සාදන ලදී.</numerusform>
+            <numerusform>දත්ත සමුදා %nක් සාදන ලදී.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8455,34 +8642,6 @@ before: %2</source>
         <translation>නැත(&amp;O)</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>සෑම artifact එකක්ම සෑම නෝඩයකම අතින් යෙදවිය යුතුය.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>කෝෂ්ඨයේ URL(&amp;U)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>කෝෂ්ඨයේ URL එක වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>URL එකට tenant හැඳුනුම එක් කරන්න(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>URL එකේ tenant හැඳුනුම වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>පරිශීලක(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>කෝෂ්ඨයේ පරිශීලකයා වෙනස් කිරීම</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>මුරපදය(&amp;W)</translation>
     </message>
@@ -8519,18 +8678,6 @@ before: %2</source>
         <translation>නව SVN සේවාග්‍රාහක පුස්තකාලය</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>සෑම නෝඩයකම carbon.xml හි SvnUrl. එයට ළඟා විය නොහැකි නෝඩයකට, යොදවන දෙයින් කිසිවක් නොලැබේ.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>සෑම නෝඩයකම carbon.xml හි SvnUrlAppendTenantId. එය නොමැතිව සියලු tenant එක් ෆෝල්ඩරයක් බෙදාගන්නා අතර ඔවුන්ගේ artifact මිශ්‍ර වේ.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>සෑම නෝඩයකම carbon.xml හි SvnUser. ලිවීමේ අවසරය නොමැතිව කිසිවක් commit නොවේ.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>SVN සේවාග්‍රාහක පුස්තකාල</translation>
     </message>
@@ -8551,16 +8698,8 @@ before: %2</source>
         <translation>SVN සේවාග්‍රාහක පුස්තකාලයක් ඉවත් කිරීම</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>commit කරන නෝඩය (&amp;G)</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>commit කරන නෝඩය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>carbon.xml හි AutoCommit: මෙම නෝඩයේ සක්‍රියයි, අනෙක් සියල්ලේ අක්‍රියයි. යොදවන්න මෙහි පමණි; වෙනත් නෝඩයක යොදවන දේ එහිම රැඳේ.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>ආරම්භයට ප්‍රමාණවත්: ඔබ සෑම artifact එකක්ම සෑම නෝඩයකම යොදවයි.</translation>
     </message>
 </context>
 <context>
@@ -8745,46 +8884,6 @@ before: %2</source>
         <translation>ZooKeeper ගණපූරණය වෙනස් කිරීම</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>තොට(&amp;O)</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>ZooKeeper තොට වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase master(&amp;S)</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>HBase master වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS NameNode(&amp;E)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>HDFS ලිපිනය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>දත්ත ෆෝල්ඩරය(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>HDFS දත්ත ෆෝල්ඩරය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>දත්ත සමුදාය(&amp;B)</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>සිදුවීම් ගබඩාවේ දත්ත සමුදාය වෙනස් කිරීම</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>කිසිවක් ලියා නැත.</translation>
     </message>
@@ -8797,32 +8896,12 @@ before: %2</source>
         <translation>analytics-datasources.xml හි hbase.zookeeper.quorum සකසයි. ධාරක කොමා වලින් වෙන් කරන්න.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>මෙම සියලු ධාරකවල තොට, සාමාන්‍යයෙන් 2181. analytics-datasources.xml හි hbase.zookeeper.property.clientPort සකසයි.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>master හි නම සහ තොට: analytics-datasources.xml හි hbase.master.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, NameNode හි නම සහ තොට: analytics-datasources.xml හි fs.default.name.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>සිදුවීම් ඇති දත්ත සමුදාය, analytics-datasources.xml හි WSO2_ANALYTICS_EVENT_STORE_DB හි URL හි ඇති පරිදි.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase විශාල සිදුවීම් පරිමාවන් සඳහා වන අතර එයට ධාවනය වන Hadoop පොකුරක් අවශ්‍යය; එහි ධාරක පිළිතුරු දෙන්නේ නම්වලිනි, සෑම නෝඩයක්ම ඒවා විසඳිය යුතුය. පරීක්ෂණයකට හෝ සිදුවීම් ස්වල්පයකට %1 ප්‍රමාණවත්ය.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>සියලු නෝඩ එය හවුලේ භාවිතා කරයි. සේවාදායක පළමු ආරම්භයේදී එහි වගු සාදයි.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>analytics-datasources.xml හි dfs.data.dir: Hadoop යන්ත්‍ර HDFS හි තම කොටස තබන තැන, ඒවායේම වින්‍යාසයේ ඇති පරිදි.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8889,6 +8968,13 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>ඒවාට ඉඩ දුන් දේ තබා ඇත, නම අගට ~ සමඟ.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>%1 වෙනස් කිරීම</translation>
     </message>
 </context>
 <context>
@@ -9864,133 +9950,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>නෝඩ පරීක්ෂා කරන්න(&amp;K)</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>නෝඩය</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>Receiver</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>Indexer</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>Analyzer</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>Dashboard</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>ලිපිනය</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>පොකුරේ තොට</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>තොට ඔෆ්සෙට්</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>ධාරක නාමය</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>කළමනාකරණ ධාරක නාමය</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>දත්ත සමුදාය</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>ස්ථාපන ෆෝල්ඩරය</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” අංකයක් නොවේ</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 ගණනය කෙරේ</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>“%1” යනු yes හෝ no නොවේ</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>receiver1 වැනි කෙටි නමක්. එය සෑම ලැයිස්තුවකම බන්ඩලය සහ නෝඩය නම් කරයි; නිෂ්පාදනයේ කිසිදු ගොනුවක එය නැත.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>සිදුවීම් ලබාගෙන ගබඩා කරයි; -receiverNode සමඟ ආරම්භ වේ.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>ගබඩා කළ සිදුවීම් සෙවිය හැකි කරයි; -indexerNode සමඟ ආරම්භ වේ.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Spark ස්ක්‍රිප්ට ධාවනය කරයි; -analyzerNode සමඟ ආරම්භ වේ.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>ප්‍රතිඵල පරිශීලකයන්ට පෙන්වයි.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>axis2.xml හි localMemberHost; අනෙක් සියලු නෝඩවල සාමාජික ලැයිස්තුවේ පේළියක් ද වේ. localhost හෝ අනෙක් නෝඩ ළඟා නොවන ලිපිනයක් නම් නෝඩය තනිව පවතී.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>axis2.xml හි localMemberPort; ඔෆ්සෙට් අගය එය වෙනස් නොකරයි. එය සියලු නෝඩ අතර විවෘත විය යුතු අතර, එක් ලිපිනයක ඇති නෝඩ දෙකකට වෙනස් තොටවල් අවශ්‍යය.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>carbon.xml හි Offset; සේවාදායකයේ තොටවලට එකතු වේ. එක් යන්ත්‍රයක ඇති නෝඩවලට තොටවල් දෙකක් නොගැටෙන ඔෆ්සෙට් අගයන් අවශ්‍යය; නැතහොත් දෙවැන්න ආරම්භ නොවේ.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>ඔෆ්සෙට් අගයෙන් ගණනය කළ කළමනාකරණ කොන්සෝලයේ තොට.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>carbon.xml හි HostName: පුද්ගලයන්ට සහ සේවාග්‍රාහකයන්ට ලැබෙන සබැඳිවල නම. එය විසඳෙන්නේ නැති තැන සබැඳි කිසිවකට යොමු නොවේ.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>carbon.xml හි MgtHostName: කළමනාකරණ කොන්සෝලයේ නම.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>දිගහැරි නිෂ්පාදන ඇසුරුම ඇති නෝඩයේ ෆෝල්ඩරය (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>නෝඩයේම රෙජිස්ට්‍රිය: master-datasources.xml හි WSO2_CARBON_DB. නෝඩ දෙකක් එක් දත්ත සමුදායක් භාවිත කළහොත් එකිනෙකාගේ රෙජිස්ට්‍රිය නරක් කරයි. “දත්ත සමුදා” පිටුව සෑම රෙජිස්ට්‍රියක්ම home හි තබන තාක් එය භාවිත නොවේ.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>සැකසුම් මූලාශ්‍රය</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>නව හෝ නැති වූ නෝඩයක් සඳහා: එයට වින්‍යාසය, යතුරු ගබඩා සහ jar ලබා දෙන නෝඩය.</translation>
     </message>
 </context>
 <context>
@@ -11056,6 +11015,13 @@ before: %2</source>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>කිසිවක් වෙනස් නොවීය. දැන් අයෙකු යොදවමින් සිටී නම් රැඳී සිටින්න. නැතහොත් මෙම යෙදවීමට එය ප්‍රතිස්ථාපනය කළ හැක.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>තව මිනිත්තු %nක් පමණ ඇත.</numerusform>
+            <numerusform>තව මිනිත්තු %nක් පමණ ඇත.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11154,14 +11120,6 @@ before: %2</source>
         <translation>&lt;දත්ත සමුදාය&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>සේවාදායක වර්ගය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>දත්ත සමුදා ඇති සේවාදායක වර්ගය. URL, ධාවකය, නම් සහ විධාන එය අනුව වෙනස් වේ.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>ධාවකය තෝරන්න(&amp;D)...</translation>
     </message>
@@ -11170,64 +11128,8 @@ before: %2</source>
         <translation>JDBC ධාවකයේ jar ගොනුව; එය කිසිදු ඇසුරුමක නැත. එය සෑම ස්ථාපන ෆෝල්ඩරයකටම යයි.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>දත්ත සමුදා ධාරකය වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>සෑම දත්ත මූලාශ්‍රයකම URL හි ඇති, දත්ත සමුදා සේවාදායකයේ යන්ත්‍රය. සෑම නෝඩයක්ම මෙම නමින් එයට ළඟා විය යුතුය: localhost යෙදුවහොත් එක් එක් නෝඩය තමන්ගේම සේවාදායකයක් සොයනු ඇත. fail-over සඳහා ධාරක කිහිපයක් ඇත්නම්, කොමා යොදා එකක් පසුපස එකක් ලියන්න.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>දත්ත සමුදා තොට වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>එම URL වලම ඇති, දත්ත සමුදා සේවාදායකයේ තොට.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>සේවාව වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>සේවාදායකයේ listener දන්නා සේවාව, සෑම URL එකකම. SID එකක් ලියන්නේ :SID ලෙසය.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>Instance(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>instance එක වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>නම් කළ SQL Server instance එකක්, සෑම URL එකකම තොට වෙනුවට. එම තොටේ ඇති එක සඳහා හිස්ව තබන්න.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>URL(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>URL එක වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>සෑම දත්ත මූලාශ්‍රයකම JDBC URL එක, ධාවකයේ විකල්ප සමඟ. එහි මුරපදයක් නොතිබිය යුතුය.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>ධාරකය සහ තොට භාවිත කරන්න(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>දත්ත සමුදා පරිශීලකයා වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>සෑම නෝඩයකින්ම මෙම දත්ත සමුදා සඳහා සියලු වරප්‍රසාද අවශ්‍යයි.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12361,6 +12263,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>දැනටමත් ඇති රෙකෝඩ එකවර ලියයි, PostgreSQL 9.5 සිට</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>සේවාදායකයට භාවිත කළ හැකි උපරිම මතකය</translation>
     </message>
 </context>
 </TS>

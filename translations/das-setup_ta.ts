@@ -515,10 +515,6 @@
         <translation>Subversion பயனர்</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>Deployment Synchronizer-இன் SvnUrlAppendTenantId</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault பயன்பாடு</translation>
     </message>
@@ -2555,10 +2551,6 @@
         <translation>Spark பக்கங்கள் %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>பயனர்கள்: HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>போர்ட்கள் ஆஃப்செட்டால் வேறுபடும்</translation>
     </message>
@@ -3308,18 +3300,6 @@
         <translation>திட்டம் மாற்றாவிட்டால் ஒவ்வொரு கணுவும் இந்த அமைப்புகளைப் பெறும்.</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>%1-இல் SVNKit</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>%1-இல் Trilead</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1-இல் Subversion கிளையன்ட் இல்லை: %2 இல்லை</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>அது இல்லாமல் சேவையகம் தொடங்கும், ஒரு பிழையைப் பதிவு செய்யும், எதையும் ஒத்திசைக்காது.</translation>
     </message>
@@ -3678,14 +3658,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>Subversion கிளையன்ட் எதுவும் குறிப்பிடப்படவில்லை</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>%1 jar அவற்றில் இல்லை</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit வேலை செய்ய Trilead உடனிருக்க வேண்டும்.</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5251,20 +5223,8 @@
         <translation>%1 OSGi bundle அல்ல: சேவையகங்கள் அதைத் தவிர்த்துவிடும்</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>பொது SVNKit-ஐ அல்ல, WSO2-இன் SVNKit bundle-ஐப் பயன்படுத்தவும்.</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>Maven Central-இலிருந்து (%2) %1-ஐப் பெற்று, அதைக் குறிப்பிடவும்</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>%1-ஐயும் (WSO2-இன் கிளஸ்டர் வழிகாட்டி சுட்டும் அதன் சொந்த OSGi bundle) %2-ஐயும் பெற்று, இரண்டையும் குறிப்பிடவும்</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>%1-ஐயும் %2-ஐயும் பயன்படுத்தவும்</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5563,26 +5523,6 @@
         <translation>மின்னஞ்சல் சேவையகம்</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>முகவரி</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>கிளஸ்டர் போர்ட்</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>போர்ட் ஆஃப்செட்</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>ஹோஸ்ட் பெயர்</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>மேலாண்மை ஹோஸ்ட் பெயர்</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>எல்லாம் (%1)</translation>
     </message>
@@ -5629,10 +5569,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>ஏற்றிய configuration பதிவகம்</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>“%1” இன்னும் ஆதரிக்கப்படவில்லை; “%2”-ஐப் பயன்படுத்தவும்</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6373,10 +6309,6 @@
         <translation>%1-இல் %2 இயக்கி இல்லை</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1-இல் Subversion கிளையன்ட் இல்லை: %2 இல்லை</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>முழுப் பாதையை உள்ளிடவும்</translation>
     </message>
@@ -6772,10 +6704,6 @@
         <translation>பதிவிறக்கத்தின் checksum தவறானது</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>Maven மூலம் கிடைக்காது</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>இந்தக் கணினியில் Maven நிறுவப்படவில்லை</translation>
     </message>
@@ -7042,6 +6970,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 வேறொரு ஹோஸ்டில் (%2) உள்ளது; SSH வழியாக வரிசைப்படுத்தவும், அல்லது பொதிகளை உருவாக்கவும்</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>4g அல்லது 2048m போன்ற heap அளவை உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>%1-ஐ விடக் குறைவாக இருந்தால் Java தொடங்காது; பெரிய heap அளவை உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>ஒவ்வொரு பொதியின் README.md விவரிப்பது போல SVN கிளையன்ட் நூலகங்கள்</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>ஒவ்வொரு குத்தகையாளருக்கும் ஒரு கோப்புறையின் பயன்பாடு</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>சேவையகம்(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>தரவுத்தளங்கள் இருக்கும் சேவையகத்தின் வகை. URL, இயக்கி, பெயர்கள், கூற்றுகள் அதைப் பின்பற்றும்.</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>ஹோஸ்ட்(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>தரவுத்தளச் சேவையகத்தின் கணினி; ஒவ்வொரு தரவுமூலத்தின் URL-இலும் இடம்பெறும். ஒவ்வொரு கணுவும் இந்தப் பெயரில் அதை அடைய வேண்டும்: localhost என்றால் ஒவ்வொன்றும் தன் சொந்தச் சேவையகத்தைத் தேடும். செயலிழப்பில் பொறுப்பேற்கப் பல ஹோஸ்ட்கள் இருந்தால், காற்புள்ளிகளுடன் அடுத்தடுத்து எழுதவும்.</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>போர்ட்(&amp;O)</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>தரவுத்தளச் சேவையகத்தின் போர்ட்; அதே URL-களில் இடம்பெறும்.</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>பயனர்(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>ஒவ்வொரு கணுவிலிருந்தும் இந்தத் தரவுத்தளங்களுக்கான எல்லா உரிமைகளும் தேவை.</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>சேவை(&amp;V)</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>சேவையகத்தின் listener அறிந்த சேவை; ஒவ்வொரு URL-இலும் இடம்பெறும். SID ஆனது :SID என எழுதப்படும்.</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>Instance(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>SQL Server-இன் பெயரிட்ட instance; ஒவ்வொரு URL-இலும் போர்ட்டுக்குப் பதிலாக இடம்பெறும். அந்தப் போர்ட்டில் உள்ளதற்குக் காலியாக விடவும்.</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>URL(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>ஒவ்வொரு தரவுமூலத்தின் JDBC URL, இயக்கியின் விருப்பத்தேர்வுகளுடன். அதில் கடவுச்சொல் இருக்கக் கூடாது.</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>தரவுத்தளம்(&amp;B)</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>நிகழ்வுகளின் தரவுத்தளம், analytics-datasources.xml-இல் WSO2_ANALYTICS_EVENT_STORE_DB-இன் URL-இல் உள்ளது.</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase master(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>master-இன் பெயரும் போர்ட்டும்: analytics-datasources.xml-இல் hbase.master.</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>இந்த எல்லா ஹோஸ்ட்களிலும் உள்ள போர்ட், வழக்கமாக 2181. analytics-datasources.xml-இல் hbase.zookeeper.property.clientPort-ஐ அமைக்கும்.</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>HDFS NameNode(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs://, NameNode-இன் பெயர், போர்ட்: analytics-datasources.xml-இல் fs.default.name.</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>தரவுக் கோப்புறை(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>analytics-datasources.xml-இல் உள்ள dfs.data.dir: Hadoop இயந்திரங்கள் HDFS-இன் தங்கள் பகுதியை வைக்கும் இடம், அவற்றின் சொந்த உள்ளமைவில் உள்ளபடி.</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>களஞ்சிய URL(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>ஒவ்வொரு கணுவின் carbon.xml-இலும் உள்ள SvnUrl. அதை அடைய முடியாத கணுவுக்கு நிலைநிறுத்தியவற்றில் எதுவும் கிடைக்காது.</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>பயனர்(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>ஒவ்வொரு கணுவின் carbon.xml-இலும் உள்ள SvnUser. எழுதும் உரிமை இல்லாவிட்டால் எதுவும் கமிட் செய்யப்படாது.</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>குத்தகையாளர் id-ஐ URL-இல் சேர்(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>ஒவ்வொரு கணுவின் carbon.xml-இலும் உள்ள SvnUrlAppendTenantId. இது இல்லாவிட்டால் எல்லாக் குத்தகையாளர்களும் ஒரே கோப்புறையைப் பகிர்வார்கள்; அவர்களின் ஆர்ட்டிஃபாக்ட்கள் கலந்துவிடும்.</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>கமிட் செய்யும் கணு (&amp;G)</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>carbon.xml-இல் உள்ள AutoCommit: இந்தக் கணுவுக்கு இயக்கப்படும், மற்ற எல்லாவற்றுக்கும் முடக்கப்படும். இங்கே மட்டும் நிலைநிறுத்தவும்; வேறு கணுவில் நிலைநிறுத்தியது அங்கேயே இருந்துவிடும்.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>கிளஸ்டர் டொமைன்(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>ஒவ்வொரு கணுவின் axis2.xml-இலும் உள்ள கிளஸ்டரின் டொமைன். வேறு டொமைன் உள்ள கணு தொடங்கும், ஆனால் ஒருபோதும் சேராது.</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>கடவுச்சொற்களை Secure Vault-இல் வை(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>உள்ளமைவுக் கோப்புகளில் கடவுச்சொற்களுக்குப் பதிலாக alias-கள் இடம்பெறும். கணுவில் ciphertool.sh இயக்கப்படும்வரை அதன் சேவையகத்தால் அவற்றைப் படிக்க முடியாது.</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark master-கள்(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.spark.master.count. இத்தனை அனலைசர்கள் இயங்கும்வரை Spark காத்திருக்கும்: எண் மிக அதிகமானால் அது ஒருபோதும் தொடங்காது.</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>குறியீட்டு இணைப்பு(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.das.symbolic.link. இணைப்பு இல்லாவிட்டால் அல்லது வேறிடத்தைச் சுட்டினால், சேவையகத்தின் நிரலகங்களை Spark கண்டறியாது. எல்லா நிறுவல் கோப்புறைகளின் பாதையும் ஒன்றே என்றால் இதைக் காலியாக விடவும்.</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>நிகழ்வுச் செயலாக்க நிலையைச் சேமி(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>ரிசீவர்களின் event-processor.xml-இல் persistence-ஐ அமைக்கும். cep_persistence-இல் உள்ள கோப்புகளைச் சேவையகம் ஒருபோதும் நீக்காது.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>கணு</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>receiver1 போன்ற சிறு பெயர். இது பொதிக்கும், எல்லாப் பட்டியல்களிலும் கணுவுக்கும் பெயராகும்; தயாரிப்பின் எந்தக் கோப்பிலும் இடம்பெறாது.</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>முகவரி</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>axis2.xml-இல் உள்ள localMemberHost; மற்ற எல்லாக் கணுக்களின் உறுப்பினர் பட்டியலிலும் ஒரு வரி. localhost அல்லது மற்றவை அடைய முடியாத முகவரி எனில், கணு தனித்தே இருக்கும்.</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>கிளஸ்டர் போர்ட்</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>axis2.xml-இல் உள்ள localMemberPort; ஆஃப்செட் அதை மாற்றாது. எல்லாக் கணுக்களுக்கும் இடையே அது திறந்திருக்க வேண்டும்; ஒரே முகவரியில் உள்ள இரு கணுக்களுக்கு வெவ்வேறு போர்ட்கள் தேவை.</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>போர்ட் ஆஃப்செட்</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>carbon.xml-இல் உள்ள Offset; சேவையகத்தின் போர்ட்களுடன் கூட்டப்படும். ஒரே கணினியில் உள்ள கணுக்களுக்கு, எந்த இரு போர்ட்களும் மோதாத ஆஃப்செட்கள் தேவை; இல்லையெனில் இரண்டாவது கணு தொடங்காது.</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>Heap அளவு</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>wso2server.sh-இல் -Xmx-ஐ அமைக்கும், எ.கா. 4g அல்லது 2048m. தற்போதைய அளவை வைத்திருக்கக் காலியாக விடவும்.</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>ஹோஸ்ட் பெயர்</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>carbon.xml-இல் உள்ள HostName: பயனர்களும் கிளையன்ட்களும் பெறும் இணைப்புகளில் உள்ள பெயர். அதன் முகவரி கிடைக்காவிட்டால் அவை எங்கும் இட்டுச் செல்லாது.</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>மேலாண்மை ஹோஸ்ட் பெயர்</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>carbon.xml-இல் உள்ள MgtHostName: மேலாண்மைக் கன்சோலின் பெயர்.</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>தரவுத்தளம்</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>கணுவின் சொந்தப் பதிவகம்: master-datasources.xml-இல் WSO2_CARBON_DB. இரண்டு கணுக்கள் ஒரே தரவுத்தளத்தைப் பயன்படுத்தினால் ஒன்றின் பதிவகத்தை மற்றொன்று கெடுக்கும். “தரவுத்தளங்கள்” பக்கம் ஒவ்வொரு பதிவகத்தையும் அதன் நிறுவல் கோப்புறையில் வைத்திருக்கும் வரை இது பயன்படாது.</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>நிறுவல் கோப்புறை</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>பிரித்த தயாரிப்புத் தொகுப்பு உள்ள, கணுவின் கோப்புறை (DAS_HOME).</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>அமைப்புகளின் மூலம்</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>புதிய அல்லது இழந்த கணுவுக்கு: அதற்கு உள்ளமைவு, கீஸ்டோர்கள், jar கோப்புகளை வழங்கும் கணு.</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>பயனர்கள்: HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>&quot;jar பதிவிறக்கு&quot; அல்லது bundle --fetch-jars மூலம் அவற்றைப் பெறவும்</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>%1-இல் உள்ள SVN கிளையன்ட் நூலகங்களைப் பயன்படுத்து</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>%1-இன் heap அளவு செல்லாது: %2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>சேவையகத்தைத் தொடங்க Java-க்குக் குறைந்தது 256m தேவை.</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1-க்கு SVN கிளையன்ட் நூலகங்கள் தேவை</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1-க்கு SVN கிளையன்ட் நூலகங்கள் தேவை</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>நிகழ்வுகளைப் பெற்றுச் சேமிக்கும்; -receiverNode உடன் தொடங்கப்படும்.</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>சேமித்த நிகழ்வுகளைத் தேடக்கூடியவை ஆக்கும்; -indexerNode உடன் தொடங்கப்படும்.</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>Spark ஸ்கிரிப்ட்களை இயக்கும்; -analyzerNode உடன் தொடங்கப்படும்.</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>முடிவுகளைப் பயனர்களுக்குக் காட்டும்.</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>ஆஃப்செட்டிலிருந்து கணக்கிடப்பட்ட மேலாண்மைக் கன்சோலின் போர்ட்.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>“%1” ஓர் எண் அல்ல</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 கணக்கிடப்படுகிறது</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>“%1” yes-உம் அல்ல, no-உம் அல்ல</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7140,80 +7392,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>கிளஸ்டர் டொமைன்(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>கிளஸ்டர் டொமைன் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>ஒவ்வொரு கணுவின் axis2.xml-இலும் உள்ள கிளஸ்டரின் டொமைன். வேறு டொமைன் உள்ள கணு தொடங்கும், ஆனால் ஒருபோதும் சேராது.</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>கணுக்கள் ஒரே டொமைனின் உறுப்பினர்களுடன் மட்டுமே சேரும்.</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark master-கள்(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>Spark master-கள் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.spark.master.count. இத்தனை அனலைசர்கள் இயங்கும்வரை Spark காத்திருக்கும்: எண் மிக அதிகமானால் அது ஒருபோதும் தொடங்காது.</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>ஒன்று வேலை செய்யும், மற்றது பொறுப்பேற்கும். அனலைசர்களைவிட master-கள் அதிகமானால் Spark தொடங்காது.</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>குறியீட்டு இணைப்பு(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>குறியீட்டு இணைப்பு மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>அனலைசர்களின் spark-defaults.conf-இல் உள்ள carbon.das.symbolic.link. இணைப்பு இல்லாவிட்டால் அல்லது வேறிடத்தைச் சுட்டினால், சேவையகத்தின் நிரலகங்களை Spark கண்டறியாது. எல்லா நிறுவல் கோப்புறைகளின் பாதையும் ஒன்றே என்றால் இதைக் காலியாக விடவும்.</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>ஒவ்வொரு கணுவிலும் ஒரே பாதை; ஒவ்வொன்றும் தன் சொந்த நிறுவல் கோப்புறையைச் சுட்டும்.</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>நிகழ்வுச் செயலாக்க நிலையைச் சேமி(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>persistence தேர்வு</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>ரிசீவர்களின் event-processor.xml-இல் persistence-ஐ அமைக்கும். cep_persistence-இல் உள்ள கோப்புகளைச் சேவையகம் ஒருபோதும் நீக்காது.</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>HA பயன்முறை ரிசீவர்கள் மறுதொடக்கத்திற்குப் பின் வினவல்களைத் தொடரும்.</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>கடவுச்சொற்களை Secure Vault-இல் வை(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>Secure Vault தேர்வு</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>உள்ளமைவுக் கோப்புகளில் கடவுச்சொற்களுக்குப் பதிலாக alias-கள் இடம்பெறும். கணுவில் ciphertool.sh இயக்கப்படும்வரை அதன் சேவையகத்தால் அவற்றைப் படிக்க முடியாது.</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7569,6 +7761,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>கணுக்களுக்கு %1 கூடத் தேவை.</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>ஒவ்வொரு zip-உம் ஒரு கணுவை உள்ளமைக்கும். அதை அங்கே விரித்து, das-setup/README.md-ஐப் பின்பற்றவும்.</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>படிகளின் வரிசை cluster/RUNBOOK.md-இல் உள்ளது.</translation>
     </message>
 </context>
 <context>
@@ -8083,18 +8283,6 @@ before: %2</source>
         <translation>தரவுத்தளங்கள்</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>ஹோஸ்ட்(&amp;H)</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>போர்ட்(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>பயனர்(&amp;U)</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>கடவுச்சொல்(&amp;W)</translation>
     </message>
@@ -8132,14 +8320,6 @@ before: %2</source>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>தரவுத்தளங்களை உருவாக்குகிறது. நீங்கள் தொடர்ந்து பணியாற்றலாம்.</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>சேவையகம்(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>சேவை(&amp;V)</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8241,6 +8421,13 @@ before: %2</source>
     <message>
         <source>The test changes nothing.</source>
         <translation>சோதனை எதையும் மாற்றாது.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>%n தரவுத்தளம் உருவாக்கப்பட்டது.</numerusform>
+            <numerusform>%n தரவுத்தளங்கள் உருவாக்கப்பட்டன.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8455,34 +8642,6 @@ before: %2</source>
         <translation>எதுவுமில்லை(&amp;O)</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>ஒவ்வொரு ஆர்ட்டிஃபாக்டையும் ஒவ்வொரு கணுவிலும் கைமுறையாக நிலைநிறுத்த வேண்டும்.</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>களஞ்சிய URL(&amp;U)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>களஞ்சிய URL மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>குத்தகையாளர் id-ஐ URL-இல் சேர்(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>URL-இல் குத்தகையாளர் id மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>பயனர்(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>களஞ்சியப் பயனர் மாற்றம்</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>கடவுச்சொல்(&amp;W)</translation>
     </message>
@@ -8519,18 +8678,6 @@ before: %2</source>
         <translation>புதிய SVN கிளையன்ட் நூலகம்</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>ஒவ்வொரு கணுவின் carbon.xml-இலும் உள்ள SvnUrl. அதை அடைய முடியாத கணுவுக்கு நிலைநிறுத்தியவற்றில் எதுவும் கிடைக்காது.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>ஒவ்வொரு கணுவின் carbon.xml-இலும் உள்ள SvnUrlAppendTenantId. இது இல்லாவிட்டால் எல்லாக் குத்தகையாளர்களும் ஒரே கோப்புறையைப் பகிர்வார்கள்; அவர்களின் ஆர்ட்டிஃபாக்ட்கள் கலந்துவிடும்.</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>ஒவ்வொரு கணுவின் carbon.xml-இலும் உள்ள SvnUser. எழுதும் உரிமை இல்லாவிட்டால் எதுவும் கமிட் செய்யப்படாது.</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>SVN கிளையன்ட் நூலகங்கள்</translation>
     </message>
@@ -8551,16 +8698,8 @@ before: %2</source>
         <translation>SVN கிளையன்ட் நூலகத்தை நீக்கல்</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>கமிட் செய்யும் கணு (&amp;G)</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>கமிட் செய்யும் கணுவின் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>carbon.xml-இல் உள்ள AutoCommit: இந்தக் கணுவுக்கு இயக்கப்படும், மற்ற எல்லாவற்றுக்கும் முடக்கப்படும். இங்கே மட்டும் நிலைநிறுத்தவும்; வேறு கணுவில் நிலைநிறுத்தியது அங்கேயே இருந்துவிடும்.</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>தொடங்கப் போதும்: ஒவ்வொரு ஆர்ட்டிஃபாக்டையும் ஒவ்வொரு கணுவிலும் நீங்களே நிலைநிறுத்துவீர்கள்.</translation>
     </message>
 </context>
 <context>
@@ -8745,46 +8884,6 @@ before: %2</source>
         <translation>ZooKeeper குவோரம் மாற்றம்</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>போர்ட்(&amp;O)</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>ZooKeeper போர்ட் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase master(&amp;S)</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>HBase master மாற்றம்</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS NameNode(&amp;E)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>HDFS முகவரி மாற்றம்</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>தரவுக் கோப்புறை(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>HDFS தரவுக் கோப்புறை மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>தரவுத்தளம்(&amp;B)</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>நிகழ்வுச் சேமிப்பகத் தரவுத்தள மாற்றம்</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>எதுவும் எழுதப்படவில்லை.</translation>
     </message>
@@ -8797,32 +8896,12 @@ before: %2</source>
         <translation>analytics-datasources.xml-இல் hbase.zookeeper.quorum-ஐ அமைக்கும். ஹோஸ்ட்களைக் காற்புள்ளிகளால் பிரிக்கவும்.</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>இந்த எல்லா ஹோஸ்ட்களிலும் உள்ள போர்ட், வழக்கமாக 2181. analytics-datasources.xml-இல் hbase.zookeeper.property.clientPort-ஐ அமைக்கும்.</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>master-இன் பெயரும் போர்ட்டும்: analytics-datasources.xml-இல் hbase.master.</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs://, NameNode-இன் பெயர், போர்ட்: analytics-datasources.xml-இல் fs.default.name.</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>நிகழ்வுகளின் தரவுத்தளம், analytics-datasources.xml-இல் WSO2_ANALYTICS_EVENT_STORE_DB-இன் URL-இல் உள்ளது.</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase பெரிய அளவிலான நிகழ்வுகளுக்கானது; அதற்கு இயங்கும் Hadoop கிளஸ்டர் தேவை. அதன் ஹோஸ்ட்கள் பெயர்களால் பதிலளிக்கும்; ஒவ்வொரு கணுவும் அவற்றின் முகவரிகளைக் கண்டறிய வேண்டும். சோதனைக்கோ குறைவான நிகழ்வுகளுக்கோ %1 போதும்.</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>எல்லாக் கணுக்களும் இதைப் பகிரும். முதல் தொடக்கத்தில் சேவையகங்கள் அட்டவணைகளை உருவாக்கும்.</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>analytics-datasources.xml-இல் உள்ள dfs.data.dir: Hadoop இயந்திரங்கள் HDFS-இன் தங்கள் பகுதியை வைக்கும் இடம், அவற்றின் சொந்த உள்ளமைவில் உள்ளபடி.</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8889,6 +8968,13 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>அவற்றுக்கு இடம்விட்டவை பெயரின் இறுதியில் ~ உடன் வைக்கப்பட்டுள்ளன.</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>%1 மாற்றம்</translation>
     </message>
 </context>
 <context>
@@ -9864,133 +9950,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>கணுக்களைச் சரிபார்(&amp;K)</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>கணு</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>ரிசீவர்</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>இண்டெக்சர்</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>அனலைசர்</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>டாஷ்போர்டு</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>முகவரி</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>கிளஸ்டர் போர்ட்</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>போர்ட் ஆஃப்செட்</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>ஹோஸ்ட் பெயர்</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>மேலாண்மை ஹோஸ்ட் பெயர்</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>தரவுத்தளம்</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>நிறுவல் கோப்புறை</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” ஓர் எண் அல்ல</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 கணக்கிடப்படுகிறது</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>“%1” yes-உம் அல்ல, no-உம் அல்ல</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>receiver1 போன்ற சிறு பெயர். இது பொதிக்கும், எல்லாப் பட்டியல்களிலும் கணுவுக்கும் பெயராகும்; தயாரிப்பின் எந்தக் கோப்பிலும் இடம்பெறாது.</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>நிகழ்வுகளைப் பெற்றுச் சேமிக்கும்; -receiverNode உடன் தொடங்கப்படும்.</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>சேமித்த நிகழ்வுகளைத் தேடக்கூடியவை ஆக்கும்; -indexerNode உடன் தொடங்கப்படும்.</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>Spark ஸ்கிரிப்ட்களை இயக்கும்; -analyzerNode உடன் தொடங்கப்படும்.</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>முடிவுகளைப் பயனர்களுக்குக் காட்டும்.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>axis2.xml-இல் உள்ள localMemberHost; மற்ற எல்லாக் கணுக்களின் உறுப்பினர் பட்டியலிலும் ஒரு வரி. localhost அல்லது மற்றவை அடைய முடியாத முகவரி எனில், கணு தனித்தே இருக்கும்.</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>axis2.xml-இல் உள்ள localMemberPort; ஆஃப்செட் அதை மாற்றாது. எல்லாக் கணுக்களுக்கும் இடையே அது திறந்திருக்க வேண்டும்; ஒரே முகவரியில் உள்ள இரு கணுக்களுக்கு வெவ்வேறு போர்ட்கள் தேவை.</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>carbon.xml-இல் உள்ள Offset; சேவையகத்தின் போர்ட்களுடன் கூட்டப்படும். ஒரே கணினியில் உள்ள கணுக்களுக்கு, எந்த இரு போர்ட்களும் மோதாத ஆஃப்செட்கள் தேவை; இல்லையெனில் இரண்டாவது கணு தொடங்காது.</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>ஆஃப்செட்டிலிருந்து கணக்கிடப்பட்ட மேலாண்மைக் கன்சோலின் போர்ட்.</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>carbon.xml-இல் உள்ள HostName: பயனர்களும் கிளையன்ட்களும் பெறும் இணைப்புகளில் உள்ள பெயர். அதன் முகவரி கிடைக்காவிட்டால் அவை எங்கும் இட்டுச் செல்லாது.</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>carbon.xml-இல் உள்ள MgtHostName: மேலாண்மைக் கன்சோலின் பெயர்.</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>பிரித்த தயாரிப்புத் தொகுப்பு உள்ள, கணுவின் கோப்புறை (DAS_HOME).</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>கணுவின் சொந்தப் பதிவகம்: master-datasources.xml-இல் WSO2_CARBON_DB. இரண்டு கணுக்கள் ஒரே தரவுத்தளத்தைப் பயன்படுத்தினால் ஒன்றின் பதிவகத்தை மற்றொன்று கெடுக்கும். “தரவுத்தளங்கள்” பக்கம் ஒவ்வொரு பதிவகத்தையும் அதன் நிறுவல் கோப்புறையில் வைத்திருக்கும் வரை இது பயன்படாது.</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>அமைப்புகளின் மூலம்</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>புதிய அல்லது இழந்த கணுவுக்கு: அதற்கு உள்ளமைவு, கீஸ்டோர்கள், jar கோப்புகளை வழங்கும் கணு.</translation>
     </message>
 </context>
 <context>
@@ -11056,6 +11015,13 @@ before: %2</source>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>எதுவும் மாறவில்லை. யாராவது இப்போது வரிசைப்படுத்தினால் காத்திருக்கவும். இல்லையெனில் இந்த வரிசைப்படுத்தல் அதை மாற்றலாம்.</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>இன்னும் சுமார் %n நிமிடம் உள்ளது.</numerusform>
+            <numerusform>இன்னும் சுமார் %n நிமிடங்கள் உள்ளன.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11154,14 +11120,6 @@ before: %2</source>
         <translation>&lt;தரவுத்தளம்&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>சேவையக வகை மாற்றம்</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>தரவுத்தளங்கள் இருக்கும் சேவையகத்தின் வகை. URL, இயக்கி, பெயர்கள், கூற்றுகள் அதைப் பின்பற்றும்.</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>இயக்கியைத் தேர்ந்தெடு(&amp;D)...</translation>
     </message>
@@ -11170,64 +11128,8 @@ before: %2</source>
         <translation>எந்தத் தொகுப்பிலும் இல்லாத JDBC இயக்கியின் jar. இது ஒவ்வொரு நிறுவல் கோப்புறையிலும் இடம்பெறும்.</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>தரவுத்தள ஹோஸ்ட் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>தரவுத்தளச் சேவையகத்தின் கணினி; ஒவ்வொரு தரவுமூலத்தின் URL-இலும் இடம்பெறும். ஒவ்வொரு கணுவும் இந்தப் பெயரில் அதை அடைய வேண்டும்: localhost என்றால் ஒவ்வொன்றும் தன் சொந்தச் சேவையகத்தைத் தேடும். செயலிழப்பில் பொறுப்பேற்கப் பல ஹோஸ்ட்கள் இருந்தால், காற்புள்ளிகளுடன் அடுத்தடுத்து எழுதவும்.</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>தரவுத்தள போர்ட் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>தரவுத்தளச் சேவையகத்தின் போர்ட்; அதே URL-களில் இடம்பெறும்.</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>சேவை மாற்றம்</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>சேவையகத்தின் listener அறிந்த சேவை; ஒவ்வொரு URL-இலும் இடம்பெறும். SID ஆனது :SID என எழுதப்படும்.</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>Instance(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>instance மாற்றம்</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>SQL Server-இன் பெயரிட்ட instance; ஒவ்வொரு URL-இலும் போர்ட்டுக்குப் பதிலாக இடம்பெறும். அந்தப் போர்ட்டில் உள்ளதற்குக் காலியாக விடவும்.</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>URL(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>URL மாற்றம்</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>ஒவ்வொரு தரவுமூலத்தின் JDBC URL, இயக்கியின் விருப்பத்தேர்வுகளுடன். அதில் கடவுச்சொல் இருக்கக் கூடாது.</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>ஹோஸ்ட், போர்ட் பயன்படுத்து(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>தரவுத்தளப் பயனர் மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>ஒவ்வொரு கணுவிலிருந்தும் இந்தத் தரவுத்தளங்களுக்கான எல்லா உரிமைகளும் தேவை.</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12361,6 +12263,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>ஏற்கெனவே உள்ள பதிவுருக்களை ஒரே முறையில் எழுதுகிறது, PostgreSQL 9.5 முதல்</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>சேவையகம் பயன்படுத்தக்கூடிய அதிகபட்ச நினைவகம்</translation>
     </message>
 </context>
 </TS>

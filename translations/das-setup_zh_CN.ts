@@ -514,10 +514,6 @@
         <translation>Subversion 用户</translation>
     </message>
     <message>
-        <source>SvnUrlAppendTenantId of the deployment synchronizer</source>
-        <translation>部署同步器的 SvnUrlAppendTenantId</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault 的使用</translation>
     </message>
@@ -2554,10 +2550,6 @@
         <translation>Spark 页面 %1</translation>
     </message>
     <message>
-        <source>Dashboard users: HTTPS %1</source>
-        <translation>用户：HTTPS %1</translation>
-    </message>
-    <message>
         <source>Port offsets differ</source>
         <translation>端口因偏移量而异</translation>
     </message>
@@ -3307,18 +3299,6 @@
         <translation>除非计划更改，否则每个节点都会得到这些设置。</translation>
     </message>
     <message>
-        <source>SVNKit in %1</source>
-        <translation>%1 中的 SVNKit</translation>
-    </message>
-    <message>
-        <source>Trilead in %1</source>
-        <translation>%1 中的 Trilead</translation>
-    </message>
-    <message>
-        <source>%1 needs SVN client libraries: %2</source>
-        <translation>%1 没有 Subversion 客户端：缺少 %2</translation>
-    </message>
-    <message>
         <source>Without them, nothing is synchronized.</source>
         <translation>没有它，服务器虽会启动，但只记录一个错误，不进行任何同步。</translation>
     </message>
@@ -3677,14 +3657,6 @@
     <message>
         <source>The SVN client libraries are missing</source>
         <translation>未指定 Subversion 客户端</translation>
-    </message>
-    <message>
-        <source>The %1 library is missing</source>
-        <translation>其中没有 %1 jar</translation>
-    </message>
-    <message>
-        <source>SVNKit and Trilead work only together.</source>
-        <translation>SVNKit 需要与 Trilead 一起使用。</translation>
     </message>
     <message>
         <source>&quot;%1&quot; contains ${</source>
@@ -5249,20 +5221,8 @@
         <translation>%1 不是 OSGi bundle：服务器会忽略它</translation>
     </message>
     <message>
-        <source>Use WSO2&apos;s SVNKit bundle, not the public SVNKit.</source>
-        <translation>请使用 WSO2 的 SVNKit bundle，而不是公开的 SVNKit。</translation>
-    </message>
-    <message>
         <source>Download %1 from Maven Central (%2) and choose it</source>
         <translation>从 Maven Central（%2）获取 %1 并指定它</translation>
-    </message>
-    <message>
-        <source>Download %1 (WSO2&apos;s bundle) and %2, and choose both</source>
-        <translation>获取 WSO2 集群指南所指向的自有 OSGi bundle %1 以及 %2，并指定这两者</translation>
-    </message>
-    <message>
-        <source>Use %1 and %2</source>
-        <translation>使用 %1 和 %2</translation>
     </message>
     <message>
         <source>With %1 large events are lost</source>
@@ -5561,26 +5521,6 @@
         <translation>邮件服务器</translation>
     </message>
     <message>
-        <source>the address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>the cluster port</source>
-        <translation>集群端口</translation>
-    </message>
-    <message>
-        <source>the port offset</source>
-        <translation>端口偏移量</translation>
-    </message>
-    <message>
-        <source>the host name</source>
-        <translation>主机名</translation>
-    </message>
-    <message>
-        <source>the management host name</source>
-        <translation>管理主机名</translation>
-    </message>
-    <message>
         <source>all %1</source>
         <translation>全部 %1 个节点</translation>
     </message>
@@ -5627,10 +5567,6 @@
     <message>
         <source>the mounted configuration registry</source>
         <translation>挂载的配置注册表</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not supported yet; use &quot;%2&quot;</source>
-        <translation>尚不支持“%1”；请使用“%2”</translation>
     </message>
     <message>
         <source>must contain at least one</source>
@@ -6369,10 +6305,6 @@
         <translation>%1 没有 %2 驱动程序</translation>
     </message>
     <message>
-        <source>%1 need SVN client libraries: %2</source>
-        <translation>%1 没有 Subversion 客户端：缺少 %2</translation>
-    </message>
-    <message>
         <source>Enter the full path</source>
         <translation>输入完整路径</translation>
     </message>
@@ -6767,10 +6699,6 @@
         <translation>下载文件的校验和错误</translation>
     </message>
     <message>
-        <source>Not available through Maven</source>
-        <translation>无法通过 Maven 获取</translation>
-    </message>
-    <message>
         <source>Maven is not installed on this computer</source>
         <translation>此计算机未安装 Maven</translation>
     </message>
@@ -7036,6 +6964,330 @@
         <source>%1 is on another host, %2; deploy over SSH, or create bundles</source>
         <translation>%1 位于另一台主机 %2 上；请通过 SSH 部署，或创建部署包</translation>
     </message>
+    <message>
+        <source>Enter a heap size such as 4g or 2048m</source>
+        <translation>请输入堆大小，例如 4g 或 2048m</translation>
+    </message>
+    <message>
+        <source>Java does not start with less than %1; enter a larger heap size</source>
+        <translation>小于 %1 时 Java 无法启动；请输入更大的堆大小</translation>
+    </message>
+    <message>
+        <source>SVN client libraries, as README.md of each bundle describes</source>
+        <translation>SVN 客户端库，见各部署包的 README.md</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>是否为每个租户使用单独的文件夹</translation>
+    </message>
+    <message>
+        <source>&amp;Server</source>
+        <translation>服务器(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
+        <translation>数据库所在服务器的类型。URL、驱动程序、名称和语句都随之而定。</translation>
+    </message>
+    <message>
+        <source>&amp;Host</source>
+        <translation>主机(&amp;H)</translation>
+    </message>
+    <message>
+        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
+        <translation>数据库服务器所在的计算机，位于每个数据源的 URL 中。每个节点都必须能用此名称访问它：如果使用 localhost，每个节点都会查找自己的服务器。用于故障转移的多台主机依次列出，以逗号分隔。</translation>
+    </message>
+    <message>
+        <source>P&amp;ort</source>
+        <translation>端口(&amp;O)</translation>
+    </message>
+    <message>
+        <source>The port of the database server in every JDBC URL.</source>
+        <translation>数据库服务器的端口，位于相同的 URL 中。</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>用户(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Needs all privileges on these databases, from every node.</source>
+        <translation>需要从每个节点访问这些数据库的全部权限。</translation>
+    </message>
+    <message>
+        <source>Ser&amp;vice</source>
+        <translation>服务(&amp;V)</translation>
+    </message>
+    <message>
+        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
+        <translation>服务器的侦听器所识别的服务，位于每个 URL 中。SID 写作 :SID。</translation>
+    </message>
+    <message>
+        <source>Ins&amp;tance</source>
+        <translation>实例(&amp;T)</translation>
+    </message>
+    <message>
+        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
+        <translation>SQL Server 的命名实例，在每个 URL 中代替端口。如果使用该端口上的实例，请留空。</translation>
+    </message>
+    <message>
+        <source>UR&amp;L</source>
+        <translation>URL(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
+        <translation>每个数据源的 JDBC URL，包括驱动程序的选项。其中不应含有密码。</translation>
+    </message>
+    <message>
+        <source>Data&amp;base</source>
+        <translation>数据库(&amp;B)</translation>
+    </message>
+    <message>
+        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
+        <translation>事件的数据库，位于 analytics-datasources.xml 中 WSO2_ANALYTICS_EVENT_STORE_DB 的 URL 中。</translation>
+    </message>
+    <message>
+        <source>HBase ma&amp;ster</source>
+        <translation>HBase master(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
+        <translation>master 的名称和端口：analytics-datasources.xml 中的 hbase.master。</translation>
+    </message>
+    <message>
+        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
+        <translation>所有这些主机上的端口，通常为 2181。设置 analytics-datasources.xml 中的 hbase.zookeeper.property.clientPort。</translation>
+    </message>
+    <message>
+        <source>HDFS NameNod&amp;e</source>
+        <translation>HDFS NameNode(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
+        <translation>hdfs:// 加 NameNode 的名称和端口：analytics-datasources.xml 中的 fs.default.name。</translation>
+    </message>
+    <message>
+        <source>&amp;Data folder</source>
+        <translation>数据文件夹(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
+        <translation>analytics-datasources.xml 中的 dfs.data.dir：Hadoop 各机器存放其 HDFS 部分的位置，与其自身配置一致。</translation>
+    </message>
+    <message>
+        <source>Repository &amp;URL</source>
+        <translation>存储库 URL(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
+        <translation>每个节点的 carbon.xml 中的 SvnUrl。无法访问它的节点得不到任何已部署的内容。</translation>
+    </message>
+    <message>
+        <source>Use&amp;r</source>
+        <translation>用户(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
+        <translation>每个节点的 carbon.xml 中的 SvnUser。如果没有写入权限，则不会提交任何内容。</translation>
+    </message>
+    <message>
+        <source>Append the &amp;tenant ID to the URL</source>
+        <translation>在 URL 后附加租户 ID(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
+        <translation>每个节点的 carbon.xml 中的 SvnUrlAppendTenantId。如果不启用，所有租户共用一个文件夹，其构件会混在一起。</translation>
+    </message>
+    <message>
+        <source>No&amp;de that commits</source>
+        <translation>提交节点(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
+        <translation>carbon.xml 中的 AutoCommit：此节点启用，其他所有节点关闭。请只在此处部署；部署在其他节点上的内容只会留在该节点。</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;domain</source>
+        <translation>集群域(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
+        <translation>每个节点的 axis2.xml 中的集群域。域不同的节点可以启动，但永远不会加入。</translation>
+    </message>
+    <message>
+        <source>Encrypt passwords (Secure &amp;Vault)</source>
+        <translation>将密码保存在 Secure Vault 中(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
+        <translation>配置文件中使用别名代替密码。在节点上运行 ciphertool.sh 之前，其服务器无法读取密码。</translation>
+    </message>
+    <message>
+        <source>Spark &amp;masters</source>
+        <translation>Spark master(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
+        <translation>分析器的 spark-defaults.conf 中的 carbon.spark.master.count。Spark 会等到有这么多分析器运行；数字过大时永远不会启动。</translation>
+    </message>
+    <message>
+        <source>Symbolic &amp;link</source>
+        <translation>符号链接(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
+        <translation>分析器的 spark-defaults.conf 中的 carbon.das.symbolic.link。如果链接缺失或指向别处，Spark 就找不到服务器的库。如果所有安装目录的路径相同，请留空。</translation>
+    </message>
+    <message>
+        <source>Persist event-processing stat&amp;e</source>
+        <translation>持久保存事件处理状态(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
+        <translation>设置接收器 event-processor.xml 中的持久化。服务器从不删除 cep_persistence 中的文件。</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>A short name, such as receiver1. Its bundle has the same name.</source>
+        <translation>简短的名称，例如 receiver1。它用于命名部署包，并在各列表中表示该节点；不会写入产品的任何文件。</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
+        <translation>axis2.xml 中的 localMemberHost，也是所有其他节点的成员列表中的一行。如果使用 localhost 或其他节点无法访问的地址，该节点将一直孤立。</translation>
+    </message>
+    <message>
+        <source>Cluster port</source>
+        <translation>集群端口</translation>
+    </message>
+    <message>
+        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
+        <translation>axis2.xml 中的 localMemberPort；不受偏移量影响。它在所有节点之间必须开放，同一地址上的两个节点需要不同的端口。</translation>
+    </message>
+    <message>
+        <source>Port offset</source>
+        <translation>端口偏移量</translation>
+    </message>
+    <message>
+        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
+        <translation>carbon.xml 中的 Offset，会加到服务器的端口上。同一台计算机上的节点需要使端口互不冲突的偏移量；否则后启动的节点无法启动。</translation>
+    </message>
+    <message>
+        <source>Heap size</source>
+        <translation>堆大小</translation>
+    </message>
+    <message>
+        <source>Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it empty to keep the size that is there.</source>
+        <translation>设置 wso2server.sh 中的 -Xmx，例如 4g 或 2048m。留空则保持现有大小。</translation>
+    </message>
+    <message>
+        <source>Host name</source>
+        <translation>主机名</translation>
+    </message>
+    <message>
+        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
+        <translation>carbon.xml 中的 HostName：用户和客户端所得链接中的名称。如果无法解析，链接将无法打开。</translation>
+    </message>
+    <message>
+        <source>Management host name</source>
+        <translation>管理主机名</translation>
+    </message>
+    <message>
+        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
+        <translation>carbon.xml 中的 MgtHostName：管理控制台的名称。</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
+        <translation>节点自身的注册表：master-datasources.xml 中的 WSO2_CARBON_DB。两个节点共用一个数据库会破坏彼此的注册表。如果“数据库”页面将每个注册表保留在安装目录中，则不使用它。</translation>
+    </message>
+    <message>
+        <source>Installation folder</source>
+        <translation>安装目录</translation>
+    </message>
+    <message>
+        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
+        <translation>节点上包含已解压产品安装包的文件夹（DAS_HOME）。</translation>
+    </message>
+    <message>
+        <source>Settings from</source>
+        <translation>设置来源</translation>
+    </message>
+    <message>
+        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
+        <translation>用于新节点或丢失的节点：从哪个节点获取配置、密钥库和 jar。</translation>
+    </message>
+    <message>
+        <source>Users: HTTPS %1</source>
+        <translation>用户：HTTPS %1</translation>
+    </message>
+    <message>
+        <source>Get them with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>请使用“下载 jar”或 bundle --fetch-jars 获取</translation>
+    </message>
+    <message>
+        <source>Use the SVN client libraries in %1</source>
+        <translation>使用 %1 中的 SVN 客户端库</translation>
+    </message>
+    <message>
+        <source>The heap size of %1 is not valid: %2</source>
+        <translation>%1 的堆大小无效：%2</translation>
+    </message>
+    <message>
+        <source>Java needs at least 256m to start the server.</source>
+        <translation>Java 至少需要 256m 才能启动服务器。</translation>
+    </message>
+    <message>
+        <source>%1 needs SVN client libraries</source>
+        <translation>%1 需要 SVN 客户端库</translation>
+    </message>
+    <message>
+        <source>%1 need SVN client libraries</source>
+        <translation>%1 需要 SVN 客户端库</translation>
+    </message>
+    <message>
+        <source>Receives and stores events. Starts with -receiverNode.</source>
+        <translation>接收事件并存储；使用 -receiverNode 启动。</translation>
+    </message>
+    <message>
+        <source>Indexes stored events for search. Starts with -indexerNode.</source>
+        <translation>使存储的事件可供搜索；使用 -indexerNode 启动。</translation>
+    </message>
+    <message>
+        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
+        <translation>运行 Spark 脚本；使用 -analyzerNode 启动。</translation>
+    </message>
+    <message>
+        <source>Shows the results in dashboards.</source>
+        <translation>向用户显示结果。</translation>
+    </message>
+    <message>
+        <source>HTTPS</source>
+        <translation>HTTPS</translation>
+    </message>
+    <message>
+        <source>The port of the management console, computed from the port offset.</source>
+        <translation>管理控制台的端口，根据偏移量计算得出。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a number</source>
+        <translation>“%1”不是数字</translation>
+    </message>
+    <message>
+        <source>%1 is computed and cannot be changed</source>
+        <translation>%1 由计算得出</translation>
+    </message>
+    <message>
+        <source>Enter yes or no, not &quot;%1&quot;</source>
+        <translation>“%1”既不是“是”也不是“否”</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7133,80 +7385,20 @@
 <context>
     <name>das::AdvancedRows</name>
     <message>
-        <source>Cluster &amp;domain</source>
-        <translation>集群域(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the cluster domain</source>
-        <translation>更改集群域</translation>
-    </message>
-    <message>
-        <source>Sets the cluster domain in axis2.xml. Nodes with another domain do not join.</source>
-        <translation>每个节点的 axis2.xml 中的集群域。域不同的节点可以启动，但永远不会加入。</translation>
-    </message>
-    <message>
         <source>Nodes with the same domain form one cluster.</source>
         <translation>节点只与同一域的成员组成集群。</translation>
-    </message>
-    <message>
-        <source>Spark &amp;masters</source>
-        <translation>Spark master(&amp;M)</translation>
-    </message>
-    <message>
-        <source>change of the Spark masters</source>
-        <translation>更改 Spark master</translation>
-    </message>
-    <message>
-        <source>Sets carbon.spark.master.count in spark-defaults.conf. Spark starts only when that many analyzers run.</source>
-        <translation>分析器的 spark-defaults.conf 中的 carbon.spark.master.count。Spark 会等到有这么多分析器运行；数字过大时永远不会启动。</translation>
     </message>
     <message>
         <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
         <translation>一个工作，另一个负责接管。master 多于分析器时，Spark 无法启动。</translation>
     </message>
     <message>
-        <source>Symbolic &amp;link</source>
-        <translation>符号链接(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the symbolic link</source>
-        <translation>更改符号链接</translation>
-    </message>
-    <message>
-        <source>Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server&apos;s libraries through this link. Leave it empty if all installation folders have the same path.</source>
-        <translation>分析器的 spark-defaults.conf 中的 carbon.das.symbolic.link。如果链接缺失或指向别处，Spark 就找不到服务器的库。如果所有安装目录的路径相同，请留空。</translation>
-    </message>
-    <message>
         <source>On every node, this link leads to the installation folder.</source>
         <translation>在每个节点上路径相同，各自指向自己的安装目录。</translation>
     </message>
     <message>
-        <source>Persist event-processing stat&amp;e</source>
-        <translation>持久保存事件处理状态(&amp;E)</translation>
-    </message>
-    <message>
-        <source>choice of persistence</source>
-        <translation>选择持久化</translation>
-    </message>
-    <message>
-        <source>Sets persistence in event-processor.xml of the receivers. The server never deletes its files in cep_persistence.</source>
-        <translation>设置接收器 event-processor.xml 中的持久化。服务器从不删除 cep_persistence 中的文件。</translation>
-    </message>
-    <message>
         <source>Receivers in HA mode resume their queries after a restart.</source>
         <translation>HA 模式下的接收器在重启后继续其查询。</translation>
-    </message>
-    <message>
-        <source>Encrypt passwords (Secure &amp;Vault)</source>
-        <translation>将密码保存在 Secure Vault 中(&amp;V)</translation>
-    </message>
-    <message>
-        <source>choice of Secure Vault</source>
-        <translation>选择 Secure Vault</translation>
-    </message>
-    <message>
-        <source>Configuration files then contain aliases instead of passwords. Run ciphertool.sh on each node before its first start.</source>
-        <translation>配置文件中使用别名代替密码。在节点上运行 ciphertool.sh 之前，其服务器无法读取密码。</translation>
     </message>
     <message>
         <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
@@ -7550,6 +7742,14 @@
     <message>
         <source>The nodes also need %1.</source>
         <translation>节点还需要 %1。</translation>
+    </message>
+    <message>
+        <source>Each zip configures one node. Unzip it there, and follow das-setup/README.md.</source>
+        <translation>每个 zip 配置一个节点。请在该节点上解压，并按照 das-setup/README.md 操作。</translation>
+    </message>
+    <message>
+        <source>The order of the steps is in cluster/RUNBOOK.md.</source>
+        <translation>步骤顺序见 cluster/RUNBOOK.md。</translation>
     </message>
 </context>
 <context>
@@ -8058,18 +8258,6 @@ before: %2</source>
         <translation>数据库</translation>
     </message>
     <message>
-        <source>&amp;Host</source>
-        <translation>主机(&amp;H)</translation>
-    </message>
-    <message>
-        <source>P&amp;ort</source>
-        <translation>端口(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>用户(&amp;U)</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>密码(&amp;W)</translation>
     </message>
@@ -8106,14 +8294,6 @@ before: %2</source>
     <message>
         <source>Creating the databases. You can keep working.</source>
         <translation>正在创建数据库。您可以继续工作。</translation>
-    </message>
-    <message>
-        <source>&amp;Server</source>
-        <translation>服务器(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Ser&amp;vice</source>
-        <translation>服务(&amp;V)</translation>
     </message>
     <message>
         <source>Database servers and databases of the cluster.</source>
@@ -8212,6 +8392,12 @@ before: %2</source>
     <message>
         <source>The test changes nothing.</source>
         <translation>测试不会更改任何内容。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n databases created.</source>
+        <translation>
+            <numerusform>已创建 %n 个数据库。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8424,34 +8610,6 @@ before: %2</source>
         <translation>无(&amp;O)</translation>
     </message>
     <message>
-        <source>Deploy every artifact on every node yourself.</source>
-        <translation>每个构件都必须在每个节点上手动部署。</translation>
-    </message>
-    <message>
-        <source>Repository &amp;URL</source>
-        <translation>存储库 URL(&amp;U)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s URL</source>
-        <translation>更改存储库 URL</translation>
-    </message>
-    <message>
-        <source>Append the &amp;tenant ID to the URL</source>
-        <translation>在 URL 后附加租户 ID(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the tenant ID in the URL</source>
-        <translation>更改 URL 中的租户 ID</translation>
-    </message>
-    <message>
-        <source>Use&amp;r</source>
-        <translation>用户(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the repository&apos;s user</source>
-        <translation>更改存储库用户</translation>
-    </message>
-    <message>
         <source>Pass&amp;word</source>
         <translation>密码(&amp;W)</translation>
     </message>
@@ -8488,18 +8646,6 @@ before: %2</source>
         <translation>新的 SVN 客户端库</translation>
     </message>
     <message>
-        <source>Sets SvnUrl in carbon.xml. All nodes must reach this URL.</source>
-        <translation>每个节点的 carbon.xml 中的 SvnUrl。无法访问它的节点得不到任何已部署的内容。</translation>
-    </message>
-    <message>
-        <source>Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.</source>
-        <translation>每个节点的 carbon.xml 中的 SvnUrlAppendTenantId。如果不启用，所有租户共用一个文件夹，其构件会混在一起。</translation>
-    </message>
-    <message>
-        <source>Sets SvnUser in carbon.xml. This user needs write access to the repository.</source>
-        <translation>每个节点的 carbon.xml 中的 SvnUser。如果没有写入权限，则不会提交任何内容。</translation>
-    </message>
-    <message>
         <source>SVN client libraries</source>
         <translation>SVN 客户端库</translation>
     </message>
@@ -8520,16 +8666,8 @@ before: %2</source>
         <translation>移除 SVN 客户端库</translation>
     </message>
     <message>
-        <source>No&amp;de that commits</source>
-        <translation>提交节点(&amp;G)</translation>
-    </message>
-    <message>
-        <source>change of the committing node</source>
-        <translation>更改提交节点</translation>
-    </message>
-    <message>
-        <source>Turns on AutoCommit in carbon.xml of this node only. Deploy artifacts here; other nodes do not commit them.</source>
-        <translation>carbon.xml 中的 AutoCommit：此节点启用，其他所有节点关闭。请只在此处部署；部署在其他节点上的内容只会留在该节点。</translation>
+        <source>Fine to begin with: you deploy each artifact on every node.</source>
+        <translation>起步时够用：由您在每个节点上部署每个构件。</translation>
     </message>
 </context>
 <context>
@@ -8713,46 +8851,6 @@ before: %2</source>
         <translation>更改 ZooKeeper 仲裁</translation>
     </message>
     <message>
-        <source>P&amp;ort</source>
-        <translation>端口(&amp;O)</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper port</source>
-        <translation>更改 ZooKeeper 端口</translation>
-    </message>
-    <message>
-        <source>HBase ma&amp;ster</source>
-        <translation>HBase master(&amp;S)</translation>
-    </message>
-    <message>
-        <source>change of the HBase master</source>
-        <translation>更改 HBase master</translation>
-    </message>
-    <message>
-        <source>HDFS NameNod&amp;e</source>
-        <translation>HDFS NameNode(&amp;E)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS address</source>
-        <translation>更改 HDFS 地址</translation>
-    </message>
-    <message>
-        <source>&amp;Data folder</source>
-        <translation>数据文件夹(&amp;D)</translation>
-    </message>
-    <message>
-        <source>change of the HDFS data folder</source>
-        <translation>更改 HDFS 数据文件夹</translation>
-    </message>
-    <message>
-        <source>Data&amp;base</source>
-        <translation>数据库(&amp;B)</translation>
-    </message>
-    <message>
-        <source>change of the event store&apos;s database</source>
-        <translation>更改事件存储的数据库</translation>
-    </message>
-    <message>
         <source>Nothing was changed.</source>
         <translation>未写入任何内容。</translation>
     </message>
@@ -8765,32 +8863,12 @@ before: %2</source>
         <translation>设置 analytics-datasources.xml 中的 hbase.zookeeper.quorum。用逗号分隔主机。</translation>
     </message>
     <message>
-        <source>The port on all of these hosts, usually 2181. Sets hbase.zookeeper.property.clientPort in analytics-datasources.xml.</source>
-        <translation>所有这些主机上的端口，通常为 2181。设置 analytics-datasources.xml 中的 hbase.zookeeper.property.clientPort。</translation>
-    </message>
-    <message>
-        <source>Sets hbase.master in analytics-datasources.xml: host and port of the master.</source>
-        <translation>master 的名称和端口：analytics-datasources.xml 中的 hbase.master。</translation>
-    </message>
-    <message>
-        <source>Sets fs.default.name in analytics-datasources.xml: hdfs://, host and port of the NameNode.</source>
-        <translation>hdfs:// 加 NameNode 的名称和端口：analytics-datasources.xml 中的 fs.default.name。</translation>
-    </message>
-    <message>
-        <source>The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in analytics-datasources.xml.</source>
-        <translation>事件的数据库，位于 analytics-datasources.xml 中 WSO2_ANALYTICS_EVENT_STORE_DB 的 URL 中。</translation>
-    </message>
-    <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
         <translation>HBase 适合大量事件，需要正在运行的 Hadoop 集群；其主机以名称应答，每个节点都必须能解析这些名称。对于测试或少量事件，%1 就足够了。</translation>
     </message>
     <message>
         <source>All nodes share it. The servers create its tables at the first start.</source>
         <translation>所有节点共享它。服务器在首次启动时创建其表。</translation>
-    </message>
-    <message>
-        <source>Sets dfs.data.dir in analytics-datasources.xml. Use the value from Hadoop&apos;s own configuration.</source>
-        <translation>analytics-datasources.xml 中的 dfs.data.dir：Hadoop 各机器存放其 HDFS 部分的位置，与其自身配置一致。</translation>
     </message>
     <message>
         <source>The folder where the Hadoop hosts keep HDFS data.</source>
@@ -8857,6 +8935,13 @@ before: %2</source>
     <message>
         <source>Replaced files are kept, with ~ at the end of their names.</source>
         <translation>为其让位的文件已保留，名称末尾带有 ~。</translation>
+    </message>
+</context>
+<context>
+    <name>das::FormRow</name>
+    <message>
+        <source>change of %1</source>
+        <translation>更改 %1</translation>
     </message>
 </context>
 <context>
@@ -9799,133 +9884,6 @@ before: %2</source>
     <message>
         <source>Chec&amp;k nodes</source>
         <translation>检查节点(&amp;K)</translation>
-    </message>
-</context>
-<context>
-    <name>das::NodeColumns</name>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Receiver</source>
-        <translation>接收器</translation>
-    </message>
-    <message>
-        <source>Indexer</source>
-        <translation>索引器</translation>
-    </message>
-    <message>
-        <source>Analyzer</source>
-        <translation>分析器</translation>
-    </message>
-    <message>
-        <source>Dashboard</source>
-        <translation>仪表板</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Cluster port</source>
-        <translation>集群端口</translation>
-    </message>
-    <message>
-        <source>Port offset</source>
-        <translation>端口偏移量</translation>
-    </message>
-    <message>
-        <source>HTTPS</source>
-        <translation>HTTPS</translation>
-    </message>
-    <message>
-        <source>Host name</source>
-        <translation>主机名</translation>
-    </message>
-    <message>
-        <source>Management host name</source>
-        <translation>管理主机名</translation>
-    </message>
-    <message>
-        <source>Database</source>
-        <translation>数据库</translation>
-    </message>
-    <message>
-        <source>Installation folder</source>
-        <translation>安装目录</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1”不是数字</translation>
-    </message>
-    <message>
-        <source>%1 is computed and cannot be changed</source>
-        <translation>%1 由计算得出</translation>
-    </message>
-    <message>
-        <source>Enter yes or no, not &quot;%1&quot;</source>
-        <translation>“%1”既不是“是”也不是“否”</translation>
-    </message>
-    <message>
-        <source>A short name, such as receiver1. Its bundle has the same name.</source>
-        <translation>简短的名称，例如 receiver1。它用于命名部署包，并在各列表中表示该节点；不会写入产品的任何文件。</translation>
-    </message>
-    <message>
-        <source>Receives and stores events. Starts with -receiverNode.</source>
-        <translation>接收事件并存储；使用 -receiverNode 启动。</translation>
-    </message>
-    <message>
-        <source>Indexes stored events for search. Starts with -indexerNode.</source>
-        <translation>使存储的事件可供搜索；使用 -indexerNode 启动。</translation>
-    </message>
-    <message>
-        <source>Runs the Spark scripts. Starts with -analyzerNode.</source>
-        <translation>运行 Spark 脚本；使用 -analyzerNode 启动。</translation>
-    </message>
-    <message>
-        <source>Shows the results in dashboards.</source>
-        <translation>向用户显示结果。</translation>
-    </message>
-    <message>
-        <source>Sets localMemberHost in axis2.xml. All other nodes must reach this address, so do not enter localhost.</source>
-        <translation>axis2.xml 中的 localMemberHost，也是所有其他节点的成员列表中的一行。如果使用 localhost 或其他节点无法访问的地址，该节点将一直孤立。</translation>
-    </message>
-    <message>
-        <source>Sets localMemberPort in axis2.xml, without the port offset. Open this port between all nodes. Nodes on one host need different ports.</source>
-        <translation>axis2.xml 中的 localMemberPort；不受偏移量影响。它在所有节点之间必须开放，同一地址上的两个节点需要不同的端口。</translation>
-    </message>
-    <message>
-        <source>Sets Offset in carbon.xml, which is added to the server&apos;s ports. Nodes on one host need different offsets.</source>
-        <translation>carbon.xml 中的 Offset，会加到服务器的端口上。同一台计算机上的节点需要使端口互不冲突的偏移量；否则后启动的节点无法启动。</translation>
-    </message>
-    <message>
-        <source>The port of the management console, computed from the port offset.</source>
-        <translation>管理控制台的端口，根据偏移量计算得出。</translation>
-    </message>
-    <message>
-        <source>Sets HostName in carbon.xml, which appears in links. Users and clients must resolve it.</source>
-        <translation>carbon.xml 中的 HostName：用户和客户端所得链接中的名称。如果无法解析，链接将无法打开。</translation>
-    </message>
-    <message>
-        <source>Sets MgtHostName in carbon.xml: the host name of the management console.</source>
-        <translation>carbon.xml 中的 MgtHostName：管理控制台的名称。</translation>
-    </message>
-    <message>
-        <source>The folder on the node that contains the unpacked product pack (DAS_HOME).</source>
-        <translation>节点上包含已解压产品安装包的文件夹（DAS_HOME）。</translation>
-    </message>
-    <message>
-        <source>The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own database. Not used if the Databases page keeps local registries in H2 files.</source>
-        <translation>节点自身的注册表：master-datasources.xml 中的 WSO2_CARBON_DB。两个节点共用一个数据库会破坏彼此的注册表。如果“数据库”页面将每个注册表保留在安装目录中，则不使用它。</translation>
-    </message>
-    <message>
-        <source>Settings from</source>
-        <translation>设置来源</translation>
-    </message>
-    <message>
-        <source>For a new or lost node: the node whose configuration, keystores and jars it gets.</source>
-        <translation>用于新节点或丢失的节点：从哪个节点获取配置、密钥库和 jar。</translation>
     </message>
 </context>
 <context>
@@ -10973,6 +10931,12 @@ before: %2</source>
         <source>Nothing was changed. If someone is deploying now, wait. Otherwise, this deployment can replace it.</source>
         <translation>未更改任何内容。如果有人正在部署，请等待。否则可用此部署替换它。</translation>
     </message>
+    <message numerus="yes">
+        <source>About %n minutes left.</source>
+        <translation>
+            <numerusform>大约还剩 %n 分钟。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::RunbookPage</name>
@@ -11071,14 +11035,6 @@ before: %2</source>
         <translation>&lt;数据库&gt;</translation>
     </message>
     <message>
-        <source>change of the server type</source>
-        <translation>更改服务器类型</translation>
-    </message>
-    <message>
-        <source>The type of database server. It determines the JDBC URL, the driver and the SQL.</source>
-        <translation>数据库所在服务器的类型。URL、驱动程序、名称和语句都随之而定。</translation>
-    </message>
-    <message>
         <source>Choose &amp;driver...</source>
         <translation>选择驱动程序(&amp;D)...</translation>
     </message>
@@ -11087,64 +11043,8 @@ before: %2</source>
         <translation>JDBC 驱动程序的 jar，安装包中不包含。它会放入每个安装目录。</translation>
     </message>
     <message>
-        <source>change of the database host</source>
-        <translation>更改数据库主机</translation>
-    </message>
-    <message>
-        <source>The host of the database server in every JDBC URL. All nodes must reach it, so do not enter localhost. Separate several fail-over hosts with commas.</source>
-        <translation>数据库服务器所在的计算机，位于每个数据源的 URL 中。每个节点都必须能用此名称访问它：如果使用 localhost，每个节点都会查找自己的服务器。用于故障转移的多台主机依次列出，以逗号分隔。</translation>
-    </message>
-    <message>
-        <source>change of the database port</source>
-        <translation>更改数据库端口</translation>
-    </message>
-    <message>
-        <source>The port of the database server in every JDBC URL.</source>
-        <translation>数据库服务器的端口，位于相同的 URL 中。</translation>
-    </message>
-    <message>
-        <source>change of the service</source>
-        <translation>更改服务</translation>
-    </message>
-    <message>
-        <source>The Oracle service name in every JDBC URL. Enter a SID as :SID.</source>
-        <translation>服务器的侦听器所识别的服务，位于每个 URL 中。SID 写作 :SID。</translation>
-    </message>
-    <message>
-        <source>Ins&amp;tance</source>
-        <translation>实例(&amp;T)</translation>
-    </message>
-    <message>
-        <source>change of the instance</source>
-        <translation>更改实例</translation>
-    </message>
-    <message>
-        <source>A named instance of SQL Server. Leave it empty to connect to the port.</source>
-        <translation>SQL Server 的命名实例，在每个 URL 中代替端口。如果使用该端口上的实例，请留空。</translation>
-    </message>
-    <message>
-        <source>UR&amp;L</source>
-        <translation>URL(&amp;L)</translation>
-    </message>
-    <message>
-        <source>change of the URL</source>
-        <translation>更改 URL</translation>
-    </message>
-    <message>
-        <source>The JDBC URL of every datasource, with its URL parameters. Do not enter a password in it.</source>
-        <translation>每个数据源的 JDBC URL，包括驱动程序的选项。其中不应含有密码。</translation>
-    </message>
-    <message>
         <source>Use host and po&amp;rt</source>
         <translation>使用主机和端口(&amp;R)</translation>
-    </message>
-    <message>
-        <source>change of the database user</source>
-        <translation>更改数据库用户</translation>
-    </message>
-    <message>
-        <source>Needs all privileges on these databases, from every node.</source>
-        <translation>需要从每个节点访问这些数据库的全部权限。</translation>
     </message>
     <message>
         <source>for all users</source>
@@ -12271,6 +12171,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>Faster updates from PostgreSQL 9.5 on</source>
         <translation>一次性写入已存在的记录，适用于 PostgreSQL 9.5 及更高版本</translation>
+    </message>
+    <message>
+        <source>The most memory that the server may use</source>
+        <translation>服务器可使用的最大内存</translation>
     </message>
 </context>
 </TS>
