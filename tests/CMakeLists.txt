@@ -5,6 +5,13 @@ find_package(yaml-cpp REQUIRED)
 # SHELL: keeps the second option, which stands before the definition, too.
 add_compile_options("$<${DAS_HARDENED}:SHELL:-O0 -U_FORTIFY_SOURCE>")
 
+# Each test links most of the program: gold does that in a third of the time.
+include(CheckLinkerFlag)
+check_linker_flag(CXX -fuse-ld=gold DAS_HAS_GOLD)
+if(DAS_HAS_GOLD AND NOT DAS_SANITIZE)
+    add_link_options(-fuse-ld=gold)
+endif()
+
 add_subdirectory(wire)
 if(DAS_FUZZ)
     add_subdirectory(fuzz)
