@@ -57,16 +57,17 @@ QStringList notations()
         named + uR"([^<>]*?\bvalue)"_s + quoted,
         // keystorePass="value", password='value'
         uR"(\b)"_s + name + quoted,
-        // jdbc:...?user=x&password=value
-        u"[?&;](?<name>"_s + kSecretName + uR"()=(?<value>[^&;<>"'\s]+))"_s,
+        // jdbc:...?user=x&password=value, &trustStorePassword=value
+        u"[?&;]"_s + name + uR"(=(?<value>[^&;<>"'\s]+))"_s,
         // http://user:value@host
         uR"(://[^\s/:@"'<>]*:(?<value>[^\s/"'<>]+)@)"_s,
         // jdbc:oracle:thin:user/value@host
         uR"(jdbc:oracle:\w+:[^\s/@"'<>]+/(?<value>[^\s"'<>@]+)@)"_s,
         // -Djavax.net.ssl.keystorePassword=value
         u"-D"_s + name + uR"(=(?<value>[^\s"'<>]+))"_s,
-        // some.password = value, in a properties file
-        uR"(^[ \t#!]*)"_s + name + uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
+        // some.password = value, in a properties file or a script
+        uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + name +
+            uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
         // some.password value, in one of Spark
         uR"(^[ \t#!]*(?=[\w-]+\.))"_s + name + uR"([ \t]+(?<value>[^\s"'<=:][^\r\n]*))"_s,
         // any.alias=[value], in the file of Secure Vault

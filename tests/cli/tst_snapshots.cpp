@@ -296,6 +296,8 @@ private slots:
         const QString file = home(u"indexer1"_s) + kConf + u"datasources/metrics-datasources.xml"_s;
         const QByteArray option = "&amp;trustCertificateKeyStorePassword=Trust-Me</url>";
         put(file, readFile(file).value().replace("</url>", option));
+        QVERIFY(!withPasswordsMasked(QString::fromUtf8(option + "\nexport DB_PASSWORD=Trust-Me"))
+                     .contains("Trust-Me"_L1));
         import();
         m_plan.connection().host = u"192.0.2.77"_s;
         bundle(u"indexer1"_s);
