@@ -1,6 +1,6 @@
-62e2c00b5984e82f33428229a43b0945dc47107bd14f252f368c19c2bd5a5474  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
-62e2c00b5984e82f33428229a43b0945dc47107bd14f252f368c19c2bd5a5474  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-45bd207f19321d1c08eb51cb7bb9f6aabe0a25cd9dd3db85b061cd40c0a5e4e4  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-7e86a997a937d147f1b41e93583c0236cd214b4ce7faef75c3b4fdbb8ac50d59  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
-45bd207f19321d1c08eb51cb7bb9f6aabe0a25cd9dd3db85b061cd40c0a5e4e4  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-05e1cb1c70445f6c0e81713894d93fd74a51479897c025c40c290c72c48fbf05  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+f689144d0c27959eb4bae176fa951e38d540bb0bb579aa7c1f9795a45abd871a  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
+f689144d0c27959eb4bae176fa951e38d540bb0bb579aa7c1f9795a45abd871a  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+897984b2ebde5deda039d0eeaf21b1ca8fb39abfa8c5e926bc642b38ea3d1ea8  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+289d396c300ec47cb5819ab82bd37d59235c54198db5128107039ab63fd3e911  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
+897984b2ebde5deda039d0eeaf21b1ca8fb39abfa8c5e926bc642b38ea3d1ea8  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+5953638d2ce055391b1bfdd4bb0fbad23da4157f8e6c5cabdedec66589055164  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh

@@ -1,6 +1,6 @@
-2db0d2a5d9183a4caf90bd319045d551854c0f383c3dc58556976d4dbf700dfc  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
-2db0d2a5d9183a4caf90bd319045d551854c0f383c3dc58556976d4dbf700dfc  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-6259164f65f45791025059910dc601a6634240bfe64e08e16e566ac32767bfa2  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-4cf27124c43e3de0f78ba4ac965bf4ce91440b39a1fe62e7b4e50576e31bbfc5  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
-6259164f65f45791025059910dc601a6634240bfe64e08e16e566ac32767bfa2  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-3fd0d8192c2a9530c91b1455549814357cc3cb76d5133eb394b330cec3b312f8  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+89d9f3e5e46dde72fdb387fe94ea0420426ddbe8660925412836539920edd94b  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
+89d9f3e5e46dde72fdb387fe94ea0420426ddbe8660925412836539920edd94b  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+0f84d424cfac7332577b658569049bfa2b0b45ca3db385759d587768af6299db  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+24ae14cd905cbf8039137605a3aee0466e77b50315d153a1159096c30fb93a21  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
+0f84d424cfac7332577b658569049bfa2b0b45ca3db385759d587768af6299db  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+cb54a156f77052f97438c18351ea3c7f4292a8a4ea11a8af4cba8b1aa5ff8783  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh

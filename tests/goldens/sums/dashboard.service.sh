@@ -1,6 +1,6 @@
-f3cce9828c48e30a25cf2c4ee9f88d56a45b92858af287f1bbcd75d5a0e85895  sample/fully-distributed/rollout/bundles/dashboard.service.sh
-427c4d79ca6991f666e19cc1ef0ff9a00e1f69381f16ef1e1fe1a75ea05516a6  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
-66a8fe1fe087cd261a1b214adbd6c9245453e3c909ae16d992c09390be35dc4c  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-d35aa3167ea6b5421729775a3f8cfd41093438057b456ed416a1b8113a1c40e7  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
-66a8fe1fe087cd261a1b214adbd6c9245453e3c909ae16d992c09390be35dc4c  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-1868f006a813b287aa4ea7d37ed788d5603fd65077871a13400ac5c04f161ba6  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh
+944b121f71ad93b93c49111462a98c8f8db273e9e8eb821c3435a33a3f129433  sample/fully-distributed/rollout/bundles/dashboard.service.sh
+78ab8cce46197dadc488a58257e9f32164dff8d695948522dda40020e30a6e52  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
+3623430674226bf2fd0b49a3dbedccf802da6588b747e906a50db61db29f371c  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+52cbb9435f273ca475abe90139582b71caca9059316f0949bbd687ec5bcdaae2  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
+3623430674226bf2fd0b49a3dbedccf802da6588b747e906a50db61db29f371c  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+7a901569cc56e59b1c37eaad86400f5127c9d58a140189997710ea3dafaaebfd  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh

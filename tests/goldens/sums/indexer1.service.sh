@@ -1,6 +1,6 @@
-ddbbf03cda42fd75a4d7699887f316d5b27c1776ff3dd154d728d1d311a39b58  sample/fully-distributed/rollout/bundles/indexer1.service.sh
-ddbbf03cda42fd75a4d7699887f316d5b27c1776ff3dd154d728d1d311a39b58  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
-185fa009e3d095b02de9fa6e45d8333d499db0eac4cddb81845971b97539de7d  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-a684a63da0b2cd5602a693e10ebb3f15dc94ce564d2a88077cd212542740cca9  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
-185fa009e3d095b02de9fa6e45d8333d499db0eac4cddb81845971b97539de7d  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-bdae1d26be9b2c8378ccf5cbfe638853d36dd33bcb2e0403dfa5b6fb20a92833  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh
+3ee8b338a6930995e743e79be187d98e2f046de6dbeba231ad5591a6422ed884  sample/fully-distributed/rollout/bundles/indexer1.service.sh
+3ee8b338a6930995e743e79be187d98e2f046de6dbeba231ad5591a6422ed884  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
+67b4123f330a0d63464810b84faa0ea2f95722ab3276e66e181b353f44a099a1  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
+c9be3e4a8863a6acc4f630becd31ce366d21b12dd868ba26ffc5ded02307c94f  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
+67b4123f330a0d63464810b84faa0ea2f95722ab3276e66e181b353f44a099a1  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
+9ccc79027037dd150ae2a821258d8523e2c3879caf78b3d6e4089f7d761bf403  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh

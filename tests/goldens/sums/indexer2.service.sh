@@ -1,6 +1,6 @@
-0270c955adce6fce00ea3beaedfe1170d9d265af504709ff070d5075623c9c36  sample/fully-distributed/rollout/bundles/indexer2.service.sh
-0270c955adce6fce00ea3beaedfe1170d9d265af504709ff070d5075623c9c36  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
-c5d7b8f7403f334a2b78069845037d1ed5c95e438501ac582397b5d507f7adc8  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-1bb674333afb88e0cbfa91e0a67ec1f43759b9424305a4b5a058332f7db07278  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
-c5d7b8f7403f334a2b78069845037d1ed5c95e438501ac582397b5d507f7adc8  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-a156cbaa7bdc5278385072b8375a837b09cf6b74dcd3d1bb22a77f7f4b60d02b  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh
+910d0d491a951f6c3da7dd14a28b39d2257db7bf2f8247e89c4956a539e5edde  sample/fully-distributed/rollout/bundles/indexer2.service.sh
+910d0d491a951f6c3da7dd14a28b39d2257db7bf2f8247e89c4956a539e5edde  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
+a3282ffcb96b410ffe4570582ff774ed1c756695dfd7d8251237568e364eab23  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+35669e2ddc958a1e79e1a1fdf21b65cb80f149ff77614241925e4013873c756b  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
+a3282ffcb96b410ffe4570582ff774ed1c756695dfd7d8251237568e364eab23  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+5419bd0455949fc26f79393d7e8b3f4679e2723583250d13d60ff172920e956b  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh

@@ -1,6 +1,6 @@
-f91402c02810abdaf3384a3691d99c5c69d54c8c72f62b18f673d4453ed509d3  sample/fully-distributed/rollout/bundles/receiver1.service.sh
-f91402c02810abdaf3384a3691d99c5c69d54c8c72f62b18f673d4453ed509d3  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
-430ec88c3f8ac634b39190be0b3a8bb2cf978c221ce46ef9e17602b818e7b14b  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-0a2e6f673d219d9f6909a4b344637a2c454959e803bf385b5b86e2f9102460cc  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
-430ec88c3f8ac634b39190be0b3a8bb2cf978c221ce46ef9e17602b818e7b14b  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-f6f81e2507588e973f379b69ba3b1feaa4abb6feac240321c44780cdd4e83fd3  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh
+d9d65fcec77cb5e9f6044f0fa2f9d294c9a0e190164b6d0f8e7df66070922d2f  sample/fully-distributed/rollout/bundles/receiver1.service.sh
+d9d65fcec77cb5e9f6044f0fa2f9d294c9a0e190164b6d0f8e7df66070922d2f  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
+6c18b920a589cfd176bffd2257ee5743ba803b644c569242096e79f7f471e42d  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
+dee7494b0910c1b1e36a0d61b01882538d616e4a26e808a80fc4b51d5684373a  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
+6c18b920a589cfd176bffd2257ee5743ba803b644c569242096e79f7f471e42d  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
+8e8d94d073049a5bcdd2c46103e91c5f6fc18e6e8442ed350aef41e7a221fa60  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh

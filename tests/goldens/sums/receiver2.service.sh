@@ -1,6 +1,6 @@
-74e767d49ac8f0c91f7d88c8904d2aa14f33bbcf372cb5fad309749eea5e05a8  sample/fully-distributed/rollout/bundles/receiver2.service.sh
-74e767d49ac8f0c91f7d88c8904d2aa14f33bbcf372cb5fad309749eea5e05a8  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
-9d8105f6d16cc32f57cdc04fe3c834d9c2c5de186a7c39169014d74583c01ba7  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-304094815fc8d315421b3daca55c2062b3fbf81e52f7c20a5f8ca9cbe8d504e3  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
-9d8105f6d16cc32f57cdc04fe3c834d9c2c5de186a7c39169014d74583c01ba7  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-90456d4abd8b34469e88ff362a1a324a956010be73db79c10250e569273eb564  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh
+88644c6b194d1cef3987d9fe64067cd97ed41cfb2946cf6db4d5d6f0e1e5d248  sample/fully-distributed/rollout/bundles/receiver2.service.sh
+88644c6b194d1cef3987d9fe64067cd97ed41cfb2946cf6db4d5d6f0e1e5d248  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
+82673aed805f85cd33b97a483fc5cd8ab79786937e27584140aab858b1db90df  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
+beede2db1785d1170c47ef4211b930b5e206e4e48a049d6d92b7cd1b9b1e8b0b  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
+82673aed805f85cd33b97a483fc5cd8ab79786937e27584140aab858b1db90df  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
+5c3cacb95881748dd641cecd4ee45348ea458a097b8e08e098b394386c808887  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh
