@@ -5415,10 +5415,6 @@
         <translation>لا شيء مطلوب، إلا إذا استمر ذلك</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>ارفع -Xmx في مشغّله، وأعد تشغيله</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>ارفع maxActive لمصدر البيانات، وارفع معه max_connections لقاعدة البيانات</translation>
     </message>
@@ -7317,6 +7313,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>«%1» ليس نعم ولا لا</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>أنشئ المجلد .subversion هناك، واجعل هذا المستخدم مالكه</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>زِد حجم الكومة لهذه العقدة في الخطة، ثم انشر</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>يتعذر على عميل SVN الكتابة في المجلد الرئيسي لمستخدم الخادم</translation>
     </message>
 </context>
 <context>

@@ -5407,10 +5407,6 @@
         <translation>Nichts zu tun, solange es nicht anhält</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>Erhöhen Sie -Xmx in seinem Startskript, und starten Sie ihn neu</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>Erhöhen Sie maxActive der Datenquelle und damit auch max_connections der Datenbank</translation>
     </message>
@@ -7293,6 +7289,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>„%1“ ist weder ja noch nein</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>Legen Sie dort den Ordner .subversion an, und machen Sie diesen Benutzer zum Eigentümer</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>Erhöhen Sie im Plan die Heap-Größe dieses Knotens, und stellen Sie dann bereit</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>Der SVN-Client kann nicht in den Home-Ordner des Server-Benutzers schreiben</translation>
     </message>
 </context>
 <context>

@@ -5407,10 +5407,6 @@
         <translation>No hay que hacer nada, salvo que continúe</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>Aumente -Xmx en su lanzador y arránquelo de nuevo</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>Aumente maxActive de la fuente de datos y, con él, max_connections de la base de datos</translation>
     </message>
@@ -7293,6 +7289,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>«%1» no es ni sí ni no</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>Cree allí la carpeta .subversion y haga a este usuario su propietario</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>Aumente el tamaño del heap de este nodo en el plan y despliegue</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>El cliente de SVN no puede escribir en la carpeta personal del usuario del servidor</translation>
     </message>
 </context>
 <context>

@@ -5407,10 +5407,6 @@
         <translation>Rien à faire, sauf si cela continue</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>Augmentez -Xmx dans son lanceur, et redémarrez-le</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>Augmentez maxActive de la source de données et, avec lui, max_connections de la base</translation>
     </message>
@@ -7293,6 +7289,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>«&#xa0;%1&#xa0;» n’est ni oui ni non</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>Créez-y le dossier .subversion et faites de cet utilisateur son propriétaire</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>Augmentez la taille du tas de ce nœud dans le plan, puis déployez</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>Le client SVN ne peut pas écrire dans le dossier personnel de l’utilisateur du serveur</translation>
     </message>
 </context>
 <context>

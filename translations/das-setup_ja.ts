@@ -5405,10 +5405,6 @@
         <translation>続かない限り、何もする必要はありません</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>起動スクリプトの -Xmx を増やし、もう一度起動してください</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>データソースの maxActive と、それに合わせてデータベースの max_connections を増やしてください</translation>
     </message>
@@ -7287,6 +7283,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>「%1」は「はい」でも「いいえ」でもありません</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>そこに .subversion フォルダーを作成し、このユーザーを所有者にしてください</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>プランでこのノードのヒープサイズを増やしてからデプロイしてください</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>SVN クライアントがサーバーのユーザーのホームフォルダーに書き込めません</translation>
     </message>
 </context>
 <context>

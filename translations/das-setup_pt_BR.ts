@@ -5407,10 +5407,6 @@
         <translation>Nada a fazer, a menos que continue</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>Aumente -Xmx no script de inicialização dele e inicie-o novamente</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>Aumente maxActive da fonte de dados e, com ele, max_connections do banco de dados</translation>
     </message>
@@ -7293,6 +7289,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>“%1” não é sim nem não</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>Crie lá a pasta .subversion e torne este usuário o proprietário dela</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>Aumente o tamanho do heap deste nó no plano e implante</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>O cliente do SVN não consegue gravar na pasta pessoal do usuário do servidor</translation>
     </message>
 </context>
 <context>

@@ -5407,10 +5407,6 @@
         <translation>එය දිගටම පවතී නම් මිස, කිරීමට කිසිවක් නැත</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>එහි දියත්කරනයේ -Xmx වැඩි කර, එය නැවත ආරම්භ කරන්න</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>දත්ත මූලාශ්‍රයේ maxActive ද ඒ සමඟ දත්ත සමුදායේ max_connections ද වැඩි කරන්න</translation>
     </message>
@@ -7293,6 +7289,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>“%1” යනු yes හෝ no නොවේ</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>එහි .subversion ෆෝල්ඩරය සාදා, මෙම පරිශීලකයා එහි හිමිකරු කරන්න</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>සැලැස්මේ මෙම නෝඩයේ heap ප්‍රමාණය වැඩි කර, පසුව යොදවන්න</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>SVN සේවාග්‍රාහකයට සේවාදායක පරිශීලකයාගේ මුල් ෆෝල්ඩරයට ලිවිය නොහැක</translation>
     </message>
 </context>
 <context>

@@ -5407,10 +5407,6 @@
         <translation>இது தொடர்ந்தால் தவிர, எதுவும் செய்யத் தேவையில்லை</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>அதன் தொடக்க ஸ்கிரிப்டில் -Xmx-ஐ உயர்த்தி, அதை மீண்டும் தொடங்கவும்</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>தரவுமூலத்தின் maxActive-ஐயும், அதனுடன் தரவுத்தளத்தின் max_connections-ஐயும் உயர்த்தவும்</translation>
     </message>
@@ -7293,6 +7289,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>“%1” yes-உம் அல்ல, no-உம் அல்ல</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>அங்கு .subversion கோப்புறையை உருவாக்கி, இந்தப் பயனரை அதன் உரிமையாளராக்கவும்</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>திட்டத்தில் இந்த முனையின் heap அளவை அதிகரித்து, பின்னர் வரிசைப்படுத்தவும்</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>சேவையகப் பயனரின் முகப்புக் கோப்புறையில் SVN கிளையன்ட் எழுத முடியவில்லை</translation>
     </message>
 </context>
 <context>

@@ -5405,10 +5405,6 @@
         <translation>无需处理，除非持续出现</translation>
     </message>
     <message>
-        <source>Increase -Xmx in the launcher, then restart the server</source>
-        <translation>在其启动程序中调高 -Xmx，然后重新启动</translation>
-    </message>
-    <message>
         <source>Increase maxActive of the datasource and max_connections of the database</source>
         <translation>调高数据源的 maxActive，并相应调高数据库的 max_connections</translation>
     </message>
@@ -7287,6 +7283,18 @@
     <message>
         <source>Enter yes or no, not &quot;%1&quot;</source>
         <translation>“%1”既不是“是”也不是“否”</translation>
+    </message>
+    <message>
+        <source>Create the folder .subversion there, and make this user its owner</source>
+        <translation>请在该处创建 .subversion 文件夹，并将此用户设为其所有者</translation>
+    </message>
+    <message>
+        <source>Increase the heap size of this node in the plan, then deploy</source>
+        <translation>请在计划中增大此节点的堆大小，然后部署</translation>
+    </message>
+    <message>
+        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <translation>SVN 客户端无法写入服务器用户的主文件夹</translation>
     </message>
 </context>
 <context>

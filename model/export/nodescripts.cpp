@@ -224,6 +224,8 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
     const QString text =
         scriptHead(node) + assignment("analytics_folder"_L1, profile.analyticsFolder()) +
         assignment("address"_L1, node.ip) +
+        assignment("synchronizes"_L1,
+                   QString::number(int(plan.deploymentSync.kind == SyncKind::Svn))) +
         assignment("heap"_L1,
                    QString::number(megabytesOf(node.heapSize.isEmpty() ? profile.traits.heapSize
                                                                        : node.heapSize))) +

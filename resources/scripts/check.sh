@@ -52,6 +52,14 @@ check_home() {
     fi
 }
 
+# Java takes the home folder from the list of users, not from HOME (facts: subversion, home folder).
+check_subversion() {
+    own=$(getent passwd "$(id -u)" 2>/dev/null | cut -d : -f 6)
+    if [ "$synchronizes" = 1 ] && [ -n "$own" ] && [ ! -w "$own" ] && [ ! -w "$own/.subversion" ]; then
+        warned "the SVN client needs $own/.subversion, which $(id -un) cannot create: create it for this user"
+    fi
+}
+
 # Java starts with a heap that the host does not have; the system ends it once the heap is used.
 check_memory() {
     memory=$(awk '/^MemTotal:/ { print int($2 / 1024) }' /proc/meminfo 2>/dev/null)
@@ -187,6 +195,7 @@ start_peer() { check_peer "$@" & }
 report=$(
     check_java
     check_home
+    check_subversion
     check_memory
     check_limits
     if command -v getent >/dev/null; then

@@ -7,7 +7,7 @@
     <!-- What Java and the machine are short of. -->
     <error id="server.memory" signs="java.lang.OutOfMemoryError"
            means="The server ran out of memory"
-           cure="Increase -Xmx in the launcher, then restart the server"/>
+           cure="Increase the heap size of this node in the plan, then deploy"/>
     <error id="server.files" signs="Too many open files"
            means="The server's user has reached the limit of open files"
            cure="Increase the user's limit (nofile), then restart the server"/>
@@ -306,6 +306,9 @@
     <error id="sync.url" signs="Provided SVN URL is malformed|SVN URL must be specified"
            means="The URL of the deployment synchronizer is not valid"
            cure="Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff"/>
+    <error id="sync.home" signs="Cannot create directory" also=".subversion"
+           means="The SVN client cannot write to the home folder of the server's user"
+           cure="Create the folder .subversion there, and make this user its owner"/>
     <error id="sync.directory" signs="Error while attempting to create the directory"
            means="The folder in the Subversion repository could not be created"
            cure="Check the user's permission to commit with das-setup probe"/>

@@ -1,6 +1,7 @@
 #include "support/scripthome.h"
 #include "support/standinserver.h"
 
+#include <QScopeGuard>
 #include <QTcpServer>
 #include <QTest>
 
@@ -113,6 +114,21 @@ private slots:
         QVERIFY2(
             run.output.contains(u"failed   the heap size is 921600000 MB, but this host has"_s),
             qPrintable(run.output));
+    }
+
+    void subversion_needs_a_home_folder_data() { shells(); }
+    void subversion_needs_a_home_folder()
+    {
+        const QByteArray path = qgetenv("PATH");
+        const auto restore = qScopeGuard([&path] { qputenv("PATH", path); });
+        ScriptHome::put(m->folder.filePath(u"tools/getent"_s),
+                        "#!/bin/sh\necho wso2:x:999:999::/nonexistent:/bin/sh\n", 0755);
+        qputenv("PATH", m->folder.filePath(u"tools:"_s).toLocal8Bit() + path);
+        const QString warning = u"warning  the SVN client needs /nonexistent/.subversion"_s;
+        m->plan.deploymentSync.kind = SyncKind::None;
+        QVERIFY(!check().output.contains(warning));
+        m->plan.deploymentSync.kind = SyncKind::Svn;
+        QVERIFY(check().output.contains(warning));
     }
 
     /// The launcher starts Java with IPv4 only.

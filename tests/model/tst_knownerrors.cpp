@@ -305,6 +305,9 @@ const Sample kSamples[] = {
      "a.B: No Repository found for type svn"},
     {"sync.url", "ERROR", kSvn, "x", "a.B: Provided SVN URL is malformed: x"},
     {"sync.url", "ERROR", kSvn, "x", "a.B: SVN URL must be specified"},
+    {"sync.home", "ERROR", kSvn, "Error while attempting to create the directory: svn://a/-1234",
+     "Caused by: org.tmatesoft.svn.core.SVNException: svn: E204899: Cannot create directory "
+     "'/usr/sbin/.subversion/auth/svn.simple'"},
     {"sync.directory", "ERROR", kSvn, "Error while attempting to create the directory: http://a"},
     {"sync.checkout", "ERROR", kSvn,
      "Error while checking out or updating artifacts from the SVN repository"},
