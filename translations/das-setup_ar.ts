@@ -7326,6 +7326,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>يتعذر على عميل SVN الكتابة في المجلد الرئيسي لمستخدم الخادم</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>شغّل كل المفهرِسات. أثناء الانتظار قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد: تحقق مجددًا بعد دقيقتين</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

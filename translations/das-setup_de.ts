@@ -7302,6 +7302,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>Der SVN-Client kann nicht in den Home-Ordner des Server-Benutzers schreiben</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>Starten Sie alle Indexer. Solange er wartet, meldet dieser Knoten neue Mitglieder evtl. verspätet: Prüfen Sie in zwei Minuten erneut</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7302,6 +7302,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>El cliente de SVN no puede escribir en la carpeta personal del usuario del servidor</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>Arranque todos los indexadores. Mientras espera, este nodo puede registrar tarde los miembros nuevos: verifique de nuevo en dos minutos</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

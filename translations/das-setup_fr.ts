@@ -7302,6 +7302,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>Le client SVN ne peut pas écrire dans le dossier personnel de l’utilisateur du serveur</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>Démarrez tous les indexeurs. Tant qu’il attend, ce nœud peut journaliser les nouveaux membres en retard : vérifiez de nouveau dans deux minutes</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

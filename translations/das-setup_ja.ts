@@ -7296,6 +7296,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>SVN クライアントがサーバーのユーザーのホームフォルダーに書き込めません</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>すべてのインデクサーを起動してください。待機中は新しいメンバーの記録が遅れることがあります。2 分後にもう一度検証してください</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

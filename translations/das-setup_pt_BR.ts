@@ -7302,6 +7302,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>O cliente do SVN não consegue gravar na pasta pessoal do usuário do servidor</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>Inicie todos os indexadores. Enquanto espera, este nó pode registrar novos membros com atraso: verifique de novo em dois minutos</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7302,6 +7302,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>SVN සේවාග්‍රාහකයට සේවාදායක පරිශීලකයාගේ මුල් ෆෝල්ඩරයට ලිවිය නොහැක</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>සියලු සුචිකාරක ආරම්භ කරන්න. රැඳී සිටින අතරතුර මෙම නෝඩය නව සාමාජිකයන් ප්‍රමාද වී සටහන් කළ හැක: මිනිත්තු දෙකකින් නැවත තහවුරු කරන්න</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

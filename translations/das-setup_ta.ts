@@ -7296,11 +7296,15 @@
     </message>
     <message>
         <source>Increase the heap size of this node in the plan, then deploy</source>
-        <translation>திட்டத்தில் இந்த முனையின் heap அளவை அதிகரித்து, பின்னர் வரிசைப்படுத்தவும்</translation>
+        <translation>திட்டத்தில் இந்தக் கணுவின் heap அளவை அதிகரித்து, பின்னர் வரிசைப்படுத்தவும்</translation>
     </message>
     <message>
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>சேவையகப் பயனரின் முகப்புக் கோப்புறையில் SVN கிளையன்ட் எழுத முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>எல்லா அட்டவணையாக்கிகளையும் தொடங்கவும். காத்திருக்கும்போது இந்தக் கணு புதிய உறுப்பினர்களைத் தாமதமாகப் பதிவு செய்யலாம்: இரண்டு நிமிடங்களில் மீண்டும் சரிபார்க்கவும்</translation>
     </message>
 </context>
 <context>

@@ -7296,6 +7296,10 @@
         <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
         <translation>SVN 客户端无法写入服务器用户的主文件夹</translation>
     </message>
+    <message>
+        <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
+        <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请两分钟后再次验证</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

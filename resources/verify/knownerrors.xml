@@ -176,7 +176,7 @@
     <!-- Seen in tests/realcluster: the server tries again, and succeeds once the member is back. -->
     <error id="cluster.member-retry" severity="hint" signs="Exception while executing the check Group Member Removal flow"
            means="This node waited for an indexer that had left"
-           cure="Start all indexers, and check that they have joined the cluster"/>
+           cure="Start all indexers. While it waits, this node may log new members late: verify again in two minutes"/>
     <!-- wso2/kubernetes-apim#48, wso2/product-iots#598 -->
     <error id="cluster.member-gone" signs="ExecutorServiceProxy.submitToMember"
            means="This node still uses a member that has left the cluster"

@@ -248,6 +248,10 @@ class Cluster:
         wait_for(lambda: all(host.is_started() for host in hosts), 300, 'all are started')
         expect(f'{", ".join(host.name for host in hosts)} run', sorted(self.servers()) == [host.name for host in hosts], self.servers())
         logs = [word for host in hosts for word in ('--logs', f'{host.name}={host.log}')]
-        said = self.das_setup('verify', self.folder / 'cluster.dasplan', *logs, code=1)
+        for _ in range(60):  # while a server waits for a member, it logs none (facts: logs, members)
+            said = self.das_setup('verify', self.folder / 'cluster.dasplan', *logs, code=1)
+            if 'member.missing' not in said or 'cluster.member-retry' not in said:
+                break
+            time.sleep(4)
         expect('verify says so', all(f'  {host.name}  {others} of {others} others' in said for host in hosts), said)
         expect('it misses Spark alone, which the pack lacks', re.findall('(?m)^error  (?!spark)', said) == [], said)
