@@ -5223,10 +5223,6 @@
         <translation>%1 ist kein OSGi-Bundle: Die Server lassen es weg</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Laden Sie %1 von Maven Central (%2) herunter, und geben Sie die Datei an</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>Mit %1 gehen große Events verloren</translation>
     </message>
@@ -7305,6 +7301,10 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Starten Sie alle Indexer. Solange er wartet, meldet dieser Knoten neue Mitglieder evtl. verspätet: Prüfen Sie in zwei Minuten erneut</translation>
+    </message>
+    <message>
+        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Holen Sie %1 mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
     </message>
 </context>
 <context>
@@ -11610,7 +11610,7 @@ vorher: %2</translation>
     </message>
     <message>
         <source>%1 to %2</source>
-        <translation>%1 zu %2</translation>
+        <translation>%1, %2</translation>
     </message>
     <message numerus="yes">
         <source>%n connections</source>

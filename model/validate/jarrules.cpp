@@ -88,9 +88,8 @@ Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
 {
     const JarSurvey *jar = driverAround(input, *connection.type);
     if (jar == nullptr) {
-        const JarSource &source = connection.type->download;
-        return byHand(Text::tr("Download %1 from Maven Central (%2) and choose it")
-                          .arg(source.name, source.artifact));
+        return byHand(Text::tr("Get %1 with \"Download jars\", or with bundle --fetch-jars")
+                          .arg(connection.type->download.name));
     }
     return {Text::tr("Use %1").arg(jar->path), [name = connection.name, path = jar->path,
                                                 isNew = jar->isNewConnectorJ()](ClusterPlan &plan) {

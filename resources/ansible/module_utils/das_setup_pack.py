@@ -42,7 +42,8 @@ def check_room(home, megabytes):
     """Refuses where the home cannot be made."""
     above = folder_above(home)
     if not os.access(above, os.W_OK):
-        raise Refused('%s cannot be created: choose a user with write permission in %s' % (home, above))
+        raise Refused('%s cannot be created: this user may not write in %s. Choose another installation folder, '
+                      'or name the user that runs the servers: then sudo creates it' % (home, above))
     free = os.statvfs(above)
     left = free.f_bavail * free.f_frsize // 1048576
     if left < megabytes:
