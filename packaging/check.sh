@@ -17,7 +17,11 @@ style() {
 servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
 # A cluster of real servers is deployed, changed and taken back.
-cluster() { sh tests/realcluster/run.sh build/release/app/das-setup; }
+cluster() {
+    sh tests/realcluster/run.sh build/release/app/das-setup
+    sh tests/realcluster/run.sh build/release/app/das-setup first_deployment synchronized_artifact
+    sh tests/realcluster/run.sh build/release/app/das-setup first_hour
+}
 
 startup() { cmake --build --preset release --target startup; }
 

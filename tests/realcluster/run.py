@@ -9,7 +9,8 @@ cluster = Cluster(*map(Path, sys.argv[1:5]))
 
 
 def first_deployment():
-    cluster.use_subversion()
+    if 'synchronized_artifact' in sys.argv[5:]:
+        cluster.use_subversion()
     cluster.set_nodes(1, 2)
     cluster.deploy()
     cluster.expect_running(1, 2)
@@ -161,8 +162,9 @@ def first_hour():
 
 STEPS = (first_deployment, synchronized_artifact, nothing_to_do, changed_value, lost_connection, added_node,
          server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer, first_hour)
+APART = (synchronized_artifact, first_hour)  # on hosts of their own, when they are named
 try:
-    for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or STEPS:
+    for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or [step for step in STEPS if step not in APART]:
         say('', step.__name__.replace('_', ' '))
         step()
 except SystemExit:
