@@ -5231,6 +5231,10 @@
         <translation>%1 ليس OSGi bundle: تتجاهله الخوادم</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>نزّل %1 من Maven Central (%2) وحدّده</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>مع %1 تضيع الأحداث الكبيرة</translation>
     </message>
@@ -7325,10 +7329,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>شغّل كل المفهرِسات. أثناء الانتظار قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد: تحقق مجددًا بعد دقيقتين</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>احصل على %1 عبر &quot;تنزيل ملفات jar&quot; أو عبر bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

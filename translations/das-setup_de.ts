@@ -5223,6 +5223,10 @@
         <translation>%1 ist kein OSGi-Bundle: Die Server lassen es weg</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>Laden Sie %1 von Maven Central (%2) herunter, und geben Sie die Datei an</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>Mit %1 gehen große Events verloren</translation>
     </message>
@@ -7301,10 +7305,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Starten Sie alle Indexer. Solange er wartet, meldet dieser Knoten neue Mitglieder evtl. verspätet: Prüfen Sie in zwei Minuten erneut</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Holen Sie %1 mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

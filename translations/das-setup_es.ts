@@ -5223,6 +5223,10 @@
         <translation>%1 no es un bundle OSGi: los servidores lo omiten</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>Descargue %1 de Maven Central (%2) e indíquelo</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>Con %1 se pierden los eventos grandes</translation>
     </message>
@@ -7301,10 +7305,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Arranque todos los indexadores. Mientras espera, este nodo puede registrar tarde los miembros nuevos: verifique de nuevo en dos minutos</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Obtenga %1 con «Descargar jar» o con bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

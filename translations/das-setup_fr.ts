@@ -5223,6 +5223,10 @@
         <translation>%1 n’est pas un bundle OSGi&#xa0;: les serveurs l’ignorent</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>Télécharger %1 depuis Maven Central (%2) et l’indiquer</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>Avec %1, les grands événements se perdent</translation>
     </message>
@@ -7300,11 +7304,7 @@
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
-        <translation>Démarrez tous les indexeurs. Tant qu’il attend, ce nœud peut journaliser les nouveaux membres en retard&#xa0;: vérifiez de nouveau dans deux minutes</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Obtenez %1 avec « Télécharger les jar » ou avec bundle --fetch-jars</translation>
+        <translation>Démarrez tous les indexeurs. Tant qu’il attend, ce nœud peut journaliser les nouveaux membres en retard : vérifiez de nouveau dans deux minutes</translation>
     </message>
 </context>
 <context>

@@ -5221,6 +5221,10 @@
         <translation>%1 は OSGi バンドルではないため、サーバーに無視されます</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>%1 を Maven Central (%2) から入手し、指定してください</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>%1 があると、大きいイベントが失われます</translation>
     </message>
@@ -7295,10 +7299,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>すべてのインデクサーを起動してください。待機中は新しいメンバーの記録が遅れることがあります。2 分後にもう一度検証してください</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>「jar をダウンロード」または bundle --fetch-jars で %1 を取得してください</translation>
     </message>
 </context>
 <context>

@@ -5223,6 +5223,10 @@
         <translation>%1 não é um bundle OSGi: os servidores o ignoram</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>Baixe %1 do Maven Central (%2) e indique-o</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>Com %1, eventos grandes se perdem</translation>
     </message>
@@ -7301,10 +7305,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Inicie todos os indexadores. Enquanto espera, este nó pode registrar novos membros com atraso: verifique de novo em dois minutos</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Obtenha %1 com &quot;Baixar jars&quot; ou com bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

@@ -5223,6 +5223,10 @@
         <translation>%1 OSGi bundle එකක් නොවේ: සේවාදායක එය අත්හරියි</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>Maven Central (%2) වෙතින් %1 ලබාගෙන එය නම් කරන්න</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>%1 සමඟ විශාල සිදුවීම් නැති වේ</translation>
     </message>
@@ -7301,10 +7305,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>සියලු සුචිකාරක ආරම්භ කරන්න. රැඳී සිටින අතරතුර මෙම නෝඩය නව සාමාජිකයන් ප්‍රමාද වී සටහන් කළ හැක: මිනිත්තු දෙකකින් නැවත තහවුරු කරන්න</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>&quot;jar බාගන්න&quot; හෝ bundle --fetch-jars මගින් %1 ලබා ගන්න</translation>
     </message>
 </context>
 <context>

@@ -5223,6 +5223,10 @@
         <translation>%1 OSGi bundle அல்ல: சேவையகங்கள் அதைத் தவிர்த்துவிடும்</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>Maven Central-இலிருந்து (%2) %1-ஐப் பெற்று, அதைக் குறிப்பிடவும்</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>%1 இருந்தால் பெரிய நிகழ்வுகள் இழக்கப்படும்</translation>
     </message>
@@ -7301,10 +7305,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>எல்லா அட்டவணையாக்கிகளையும் தொடங்கவும். காத்திருக்கும்போது இந்தக் கணு புதிய உறுப்பினர்களைத் தாமதமாகப் பதிவு செய்யலாம்: இரண்டு நிமிடங்களில் மீண்டும் சரிபார்க்கவும்</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>&quot;jar பதிவிறக்கு&quot; அல்லது bundle --fetch-jars மூலம் %1 ஐப் பெறவும்</translation>
     </message>
 </context>
 <context>

@@ -5221,6 +5221,10 @@
         <translation>%1 不是 OSGi bundle：服务器会忽略它</translation>
     </message>
     <message>
+        <source>Download %1 from Maven Central (%2) and choose it</source>
+        <translation>从 Maven Central（%2）获取 %1 并指定它</translation>
+    </message>
+    <message>
         <source>With %1 large events are lost</source>
         <translation>使用 %1 时，较大的事件会丢失</translation>
     </message>
@@ -7295,10 +7299,6 @@
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请两分钟后再次验证</translation>
-    </message>
-    <message>
-        <source>Get %1 with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>请使用“下载 jar”或 bundle --fetch-jars 获取 %1</translation>
     </message>
 </context>
 <context>
