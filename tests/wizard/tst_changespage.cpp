@@ -228,7 +228,8 @@ private slots:
         session.update({}, [](ClusterPlan &plan) { plan.source = u"review.originals"_s; });
         QVERIFY_OK(writeFile(file, planToJson(session.plan()), kPublicFile));
         const QString secrets = wizard.m_folder.filePath(u"secrets"_s);
-        QVERIFY_OK(writeFile(secrets, "mysql.password=a\nsvn.password=b\n", kPrivateFile));
+        QVERIFY_OK(
+            writeFile(secrets, R"({"mysql.password": "a", "svn.password": "b"})", kPrivateFile));
         const test::CliRun bundle =
             test::runVerb({u"bundle"_s, file, u"--secrets"_s, secrets, u"--out"_s,
                            wizard.m_folder.filePath(u"zips"_s)});
