@@ -7323,7 +7323,7 @@
         <translation>زِد حجم الكومة لهذه العقدة في الخطة، ثم انشر</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>يتعذر على عميل SVN الكتابة في المجلد الرئيسي لمستخدم الخادم</translation>
     </message>
     <message>

@@ -7299,7 +7299,7 @@
         <translation>Erhöhen Sie im Plan die Heap-Größe dieses Knotens, und stellen Sie dann bereit</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>Der SVN-Client kann nicht in den Home-Ordner des Server-Benutzers schreiben</translation>
     </message>
     <message>

@@ -7299,7 +7299,7 @@
         <translation>Aumente el tamaño del heap de este nodo en el plan y despliegue</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>El cliente de SVN no puede escribir en la carpeta personal del usuario del servidor</translation>
     </message>
     <message>

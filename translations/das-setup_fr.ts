@@ -7299,7 +7299,7 @@
         <translation>Augmentez la taille du tas de ce nœud dans le plan, puis déployez</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>Le client SVN ne peut pas écrire dans le dossier personnel de l’utilisateur du serveur</translation>
     </message>
     <message>

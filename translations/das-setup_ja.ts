@@ -7293,7 +7293,7 @@
         <translation>プランでこのノードのヒープサイズを増やしてからデプロイしてください</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>SVN クライアントがサーバーのユーザーのホームフォルダーに書き込めません</translation>
     </message>
     <message>

@@ -7299,7 +7299,7 @@
         <translation>Aumente o tamanho do heap deste nó no plano e implante</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>O cliente do SVN não consegue gravar na pasta pessoal do usuário do servidor</translation>
     </message>
     <message>

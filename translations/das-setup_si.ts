@@ -7299,7 +7299,7 @@
         <translation>සැලැස්මේ මෙම නෝඩයේ heap ප්‍රමාණය වැඩි කර, පසුව යොදවන්න</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>SVN සේවාග්‍රාහකයට සේවාදායක පරිශීලකයාගේ මුල් ෆෝල්ඩරයට ලිවිය නොහැක</translation>
     </message>
     <message>

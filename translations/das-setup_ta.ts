@@ -7299,7 +7299,7 @@
         <translation>திட்டத்தில் இந்தக் கணுவின் heap அளவை அதிகரித்து, பின்னர் வரிசைப்படுத்தவும்</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>சேவையகப் பயனரின் முகப்புக் கோப்புறையில் SVN கிளையன்ட் எழுத முடியவில்லை</translation>
     </message>
     <message>

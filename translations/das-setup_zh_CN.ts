@@ -7293,7 +7293,7 @@
         <translation>请在计划中增大此节点的堆大小，然后部署</translation>
     </message>
     <message>
-        <source>The SVN client cannot write to the home folder of the server&apos;s user</source>
+        <source>The SVN client cannot write to the home directory of the server&apos;s user</source>
         <translation>SVN 客户端无法写入服务器用户的主文件夹</translation>
     </message>
     <message>

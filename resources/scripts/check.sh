@@ -52,7 +52,7 @@ check_home() {
     fi
 }
 
-# Java takes the home folder from the list of users, not from HOME (facts: subversion, home folder).
+# Java takes the home directory from the list of users, not from HOME (facts: subversion, home directory).
 check_subversion() {
     own=$(getent passwd "$(id -u)" 2>/dev/null | cut -d : -f 6)
     if [ "$synchronizes" = 1 ] && [ -n "$own" ] && [ ! -w "$own" ] && [ ! -w "$own/.subversion" ]; then

@@ -307,7 +307,7 @@
            means="The URL of the deployment synchronizer is not valid"
            cure="Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff"/>
     <error id="sync.home" signs="Cannot create directory" also=".subversion"
-           means="The SVN client cannot write to the home folder of the server's user"
+           means="The SVN client cannot write to the home directory of the server's user"
            cure="Create the folder .subversion there, and make this user its owner"/>
     <error id="sync.directory" signs="Error while attempting to create the directory"
            means="The folder in the Subversion repository could not be created"

@@ -19,7 +19,7 @@ struct OldPhrase {
 
 constexpr OldPhrase kOldPhrases[]{
     {R"(\bstock packs?\b)", "product pack"},
-    {R"((?<![\w\x22/.-])[Hh]omes?\b(?![\x22/]))", "installation folder"},
+    {R"((?<![\w\x22/.-])[Hh]omes?\b(?![\x22/]| directory))", "installation folder"},
     {R"(\b[Ff]indings?\b)", "issue"},
     {R"(\b[Rr]oll(ed|s|ing)?[ -]out\b)", "deploy, deployment"},
     {R"(\b[Pp]ut(s|ting)?( \S+){0,4} back\b)", "restore"},

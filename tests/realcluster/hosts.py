@@ -64,7 +64,7 @@ class Host:
         shutil.copy(folder / 'key.pub', ssh / 'known.pub')
         (ssh / 'sshd_config').write_text(SSHD)
         (self.root / 'etc/hosts').write_text(HOSTS_FILE)
-        run('sed', '-i', f'/^{ACCOUNT}:/s|:/usr/sbin:|:/tmp:|', self.root / 'etc/passwd')  # SVNKit writes to the home folder
+        run('sed', '-i', f'/^{ACCOUNT}:/s|:/usr/sbin:|:/tmp:|', self.root / 'etc/passwd')  # SVNKit writes to the home directory
         (self.root / 'etc/resolv.conf').write_text('')
         self.home = self.root / HOME[1:]
         self.log = self.home / 'repository/logs/wso2carbon.log'
