@@ -1,5 +1,6 @@
 #include "session/plansession.h"
 #include "support/typist.h"
+#include "widgets/elidedlabel.h"
 
 #include <QAbstractButton>
 #include <QLabel>
@@ -25,8 +26,7 @@ class FirstHour : public QObject {
     bool m_hasFailed = false;
 
     test::WizardDriver &driver() { return m_typist.person().driver(); }
-    QString text(const QString &label) { return driver().find<QLabel>(label)->text(); }
-    QString headline() { return text(u"writeHeadline"_s); }
+    QString headline() { return driver().find<QLabel>(u"writeHeadline"_s)->text(); }
 
 private slots:
     void init() { QVERIFY(!m_hasFailed); }
@@ -79,8 +79,9 @@ private slots:
     void their_logs_are_fetched()
     {
         m_typist.goOnTo(u"verify"_s);
+        const auto *detail = driver().find<ElidedLabel>(u"verifyDetail"_s);
         // It also tells of Spark, which this pack lacks.
-        QTRY_VERIFY_WITH_TIMEOUT(text(u"verifyDetail"_s).startsWith(u"All 2 nodes have joined"_s),
+        QTRY_VERIFY_WITH_TIMEOUT(detail->text().startsWith(u"All 2 nodes have joined"_s),
                                  test::kComputing);
     }
 };
