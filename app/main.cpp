@@ -159,12 +159,12 @@ int main(int argc, char *argv[])
         wizard.goToField(kFormerPages.value(parser.value(page)));
     else if (parser.isSet(page))
         wizard.goToStep(parser.value(page));
-    else
-        wizard.showOpenedPlan();
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
         // What takes long to draw, and what has a library of its own.
         QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
         das::RememberedPasswords::of(session).setRing(ring);
+        if (!parser.isSet(page))
+            wizard.showOpenedPlan();
         wizard.offerRecovery();
     });
     wizard.show();
