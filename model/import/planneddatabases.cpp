@@ -202,10 +202,15 @@ void findDriverOfOwn(ClusterPlan &plan, const ImportNotes &notes)
         plan.databases.local.connection.isEmpty() && !types.isEmpty() && !drivers.isEmpty();
     if (!isOpen || !isUnanimous("server"_L1, notes) || !isUnanimous("driverClass"_L1, notes))
         return;
-    const auto found = std::ranges::find_if(plan.connections, [&](const auto &connection) {
-        return connection.type->name == types.first().value.text &&
-               connection.driverClass == drivers.first().value.text;
+    const QString &type = types.first().value.text;
+    const QString &driver = drivers.first().value.text;
+    auto found = std::ranges::find_if(plan.connections, [&](const DatabaseConnection &each) {
+        return each.type->name == type && each.driverClass == driver;
     });
+    if (found == plan.connections.end()) // one of another type leaves a URL its usual driver
+        found = std::ranges::find_if(plan.connections, [&](const DatabaseConnection &each) {
+            return each.type->name != type;
+        });
     if (found != plan.connections.end() && found != plan.connections.begin())
         plan.databases.local.connection = found->name;
 }

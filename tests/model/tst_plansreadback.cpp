@@ -313,6 +313,8 @@ private slots:
             for (quint32 i = 0; i < numberFrom("DAS_SETUP_PLANS", 1); ++i)
                 QTest::addRow("%s, DAS_SETUP_SEED=%u", qPrintable(profile.id), first + i)
                     << profile.id << first + i;
+        QTest::newRow("own registries with another driver class than the first connection")
+            << u"wso2am-analytics-2.1.0"_s << 202179U;
     }
 
     void random_plans_come_back()
