@@ -314,12 +314,11 @@ bool mayTell(const LogHead &head)
     static const QHash<QByteArray, QByteArrayList> parts = fixedParts();
     if (head.level >= LogLevel::Warn)
         return true;
-    const QByteArrayView name = head.logger.sliced(head.logger.lastIndexOf('.') + 1);
-    const auto found = parts.constFind(QByteArray::fromRawData(name.data(), name.size()));
-    const std::string_view message(head.message.data(), size_t(head.message.size()));
+    const std::string_view name = head.logger.substr(head.logger.rfind('.') + 1);
+    const auto found = parts.constFind(QByteArray::fromRawData(name.data(), std::ssize(name)));
     return found != parts.constEnd() &&
-           std::ranges::any_of(*found, [message](const QByteArray &part) {
-               return message.find(part.constData()) != std::string_view::npos;
+           std::ranges::any_of(*found, [&head](const QByteArray &part) {
+               return head.message.find(part.constData()) != std::string_view::npos;
            });
 }
 

@@ -2,13 +2,14 @@
 
 #include "plan/issue.h"
 
-#include <QByteArray>
 #include <QByteArrayView>
 #include <QList>
 #include <QString>
 
 #include <functional>
 #include <optional>
+#include <string>
+#include <string_view>
 
 namespace das {
 
@@ -29,9 +30,9 @@ struct LogEvent {
 /// The first line of an event, as it stands in the log.
 struct LogHead {
     LogLevel level = LogLevel::Info;
-    QByteArrayView time;
-    QByteArrayView logger;
-    QByteArrayView message; ///< with the class that may stand behind it
+    std::string_view time;
+    std::string_view logger;
+    std::string_view message; ///< with the class that may stand behind it
 };
 
 /// Whether an event may matter.
@@ -65,18 +66,18 @@ public:
     const QString &otherContainer() const { return m_otherContainer; }
 
 private:
-    void takeLine(QByteArrayView line, const LogEventTaker &take);
+    void takeLine(std::string_view line, const LogEventTaker &take);
     LogEvent waiting() const;
-    void noteContainer(QByteArrayView container);
+    void noteContainer(std::string_view container);
 
     LogFilter m_mayTell;
     QString m_file;
     qint64 m_lines = 0;
-    QByteArray m_rest; ///< the beginning of a line whose end has not come yet
+    std::string m_rest; ///< the beginning of a line whose end has not come yet
 
     // The event that waits for what may belong to it.
     qint64 m_firstLine = 0; ///< 0: there is none
-    QByteArray m_first;
+    std::string m_first;
     QString m_more;
     bool m_isWanted = false;
     bool m_isInTrace = false; ///< its last line was a frame
