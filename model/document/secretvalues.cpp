@@ -3,8 +3,7 @@
 #include <QList>
 #include <QRegularExpression>
 
-#include <algorithm>
-#include <array>
+#include <string_view>
 
 namespace das {
 
@@ -23,16 +22,14 @@ const QStringList kKnownToAll{u"admin"_s,  u"wso2carbon"_s, u"password"_s, u"axi
 /// Whether a secret can be in the text at all; long ones mostly hold none, and this is quick.
 bool mayHoldSecret(QStringView text)
 {
-    static constexpr std::array kParts{"pas", "pwd", "sec", "tok", "key"};
-    const auto begins = [text](qsizetype at) {
-        return std::ranges::any_of(kParts, [text, at](const char *part) {
-            return (text[at].unicode() | 0x20) == part[0] &&
-                   (text[at + 1].unicode() | 0x20) == part[1] &&
-                   (text[at + 2].unicode() | 0x20) == part[2];
-        });
+    constexpr auto packed = [](std::string_view part) {
+        return quint32(part[0] << 16 | part[1] << 8 | part[2]);
     };
-    for (qsizetype i = 0; i + 2 < text.size(); ++i) {
-        if (begins(i))
+    quint32 last = 0; // three letters, in lower case
+    for (const QChar c : text) {
+        last = (last << 8 | (c.cell() | 0x20)) & 0xffffff;
+        if (last == packed("pas") || last == packed("pwd") || last == packed("sec") ||
+            last == packed("tok") || last == packed("key"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
