@@ -46,6 +46,7 @@ FilePreview filePreview(const FileChange &file, const FileComparison::Diffs &dif
                         .masked = texts.add(diffs.masked.unified),
                         .shown = texts.add(diffs.shown.unified),
                         .changes = {}};
+    preview.changes.reserve(file.changes.size());
     for (const Change &change : file.changes)
         preview.changes.append({.editId = change.editId,
                                 .line = change.line,

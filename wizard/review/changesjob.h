@@ -19,9 +19,9 @@ struct ChangePreview {
     QString editId;
     int line = 0; ///< in the new file
     bool secret = false;
-    SharedTexts::Text before; ///< masked where secret
-    SharedTexts::Text after;  ///< masked where secret
-    SharedTexts::Text why;
+    SharedTexts::Text before = 0; ///< masked where secret
+    SharedTexts::Text after = 0;  ///< masked where secret
+    SharedTexts::Text why = 0;
 };
 
 /// One file of a node as the review shows it: of the file itself only what differs is kept.
@@ -30,10 +30,10 @@ struct FilePreview {
     qint64 size = 0; ///< of the new file
     bool isNew = false;
     bool isBinary = false;
-    int added = 0;            ///< lines
-    int removed = 0;          ///< lines
-    SharedTexts::Text masked; ///< the unified diff
-    SharedTexts::Text shown;  ///< the same with its passwords
+    int added = 0;                ///< lines
+    int removed = 0;              ///< lines
+    SharedTexts::Text masked = 0; ///< the unified diff
+    SharedTexts::Text shown = 0;  ///< the same with its passwords
     QList<ChangePreview> changes;
 };
 

@@ -39,20 +39,25 @@ QString linesText(const FilePreview &file)
 
 struct ChangeTreeModel::Wanted {
     QStringMatcher text;
-    QList<bool> lines; ///< those of the preview's texts that hold it
+    QList<bool> texts; ///< those of the preview that hold it
 };
 
 void ChangeTreeModel::show(const ClusterPreview &preview, Grouping grouping)
 {
+    beginResetModel();
     m_preview = preview;
-    m_all = grouping == Grouping::ByNode ? rowsByNode() : rowsByFile();
-    setShown();
+    m_all.below = grouping == Grouping::ByNode ? rowsByNode() : rowsByFile();
+    link(m_all);
+    findRows();
+    endResetModel();
 }
 
 void ChangeTreeModel::search(const QString &text)
 {
+    beginResetModel();
     m_search = text;
-    setShown();
+    findRows();
+    endResetModel();
 }
 
 QModelIndex ChangeTreeModel::indexOf(int node, int file) const
@@ -60,7 +65,7 @@ QModelIndex ChangeTreeModel::indexOf(int node, int file) const
     const auto isIt = [=](const Row &row) {
         return row.kind == Kind::File && row.node == node && row.file == file;
     };
-    for (const Row &top : m_shown.below) {
+    for (const Row &top : shown().below) {
         if (isIt(top))
             return createIndex(top.place, 0, &top);
         const auto row = std::ranges::find_if(top.below, isIt);
@@ -70,14 +75,13 @@ QModelIndex ChangeTreeModel::indexOf(int node, int file) const
     return {};
 }
 
-void ChangeTreeModel::setShown()
+void ChangeTreeModel::findRows()
 {
-    beginResetModel();
     const QStringMatcher text(m_search, Qt::CaseInsensitive);
-    m_shown.below =
-        m_search.isEmpty() ? m_all : found(m_all, {text, m_preview.texts.linesWith(text)});
-    link(m_shown);
-    endResetModel();
+    m_found.below.clear();
+    if (!m_search.isEmpty())
+        m_found.below = found(m_all.below, {text, m_preview.texts.textsWith(text)});
+    link(m_found);
 }
 
 void ChangeTreeModel::link(Row &row)
@@ -156,15 +160,12 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::found(const std::vector<Row> 
 bool ChangeTreeModel::holds(const Row &row, const Wanted &wanted) const
 {
     const auto isIn = [&wanted](const QString &place) { return wanted.text.indexIn(place) >= 0; };
-    const auto isAmong = [&wanted](const SharedTexts::Text &text) {
-        return std::ranges::any_of(text, [&wanted](int line) { return wanted.lines[line]; });
-    };
     if (row.kind == Kind::Node)
         return isIn(nodeOf(row).nodeId);
     if (row.kind == Kind::File)
         return isIn(fileOf(row).path);
     const ChangePreview &change = changeOf(row);
-    return isAmong(change.after) || isAmong(change.before) || isAmong(change.why) ||
+    return wanted.texts[change.after] || wanted.texts[change.before] || wanted.texts[change.why] ||
            isIn(titleOf(row)) || std::ranges::any_of(row.nodeIds, isIn);
 }
 
@@ -177,20 +178,20 @@ QModelIndex ChangeTreeModel::index(int row, int column, const QModelIndex &paren
 {
     if (!hasIndex(row, column, parent))
         return {};
-    const Row &above = parent.isValid() ? rowOf(parent) : m_shown;
+    const Row &above = parent.isValid() ? rowOf(parent) : shown();
     return createIndex(row, column, &above.below[size_t(row)]);
 }
 
 QModelIndex ChangeTreeModel::parent(const QModelIndex &index) const
 {
     const Row *above = index.isValid() ? rowOf(index).above : nullptr;
-    return above == nullptr || above == &m_shown ? QModelIndex()
+    return above == nullptr || above == &shown() ? QModelIndex()
                                                  : createIndex(above->place, 0, above);
 }
 
 int ChangeTreeModel::rowCount(const QModelIndex &parent) const
 {
-    return int((parent.isValid() ? rowOf(parent) : m_shown).below.size());
+    return int((parent.isValid() ? rowOf(parent) : shown()).below.size());
 }
 
 int ChangeTreeModel::columnCount(const QModelIndex & /*parent*/) const
@@ -238,7 +239,8 @@ QString ChangeTreeModel::titleOf(const Row &row) const
         return fileOf(row).path.section(u'/', -1);
     const ChangePreview &change = changeOf(row);
     const QString name = nameOf(change.editId);
-    const QString value = change.after.size() == 1 ? textOf(change.after) : QString();
+    const QString value =
+        m_preview.texts.isOneLine(change.after) ? textOf(change.after) : QString();
     const bool isShown = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
     return isShown ? name + u": "_s + value : name;
 }
@@ -272,9 +274,9 @@ QString ChangeTreeModel::toolTipOf(const Row &row) const
     const ChangePreview &change = changeOf(row);
     if (!row.nodeIds.isEmpty())
         return row.nodeIds.join(u", "_s);
-    return change.before.isEmpty()
-               ? textOf(change.after)
-               : tr("%1\nbefore: %2").arg(textOf(change.after), textOf(change.before));
+    const QString before = textOf(change.before);
+    return before.isEmpty() ? textOf(change.after)
+                            : tr("%1\nbefore: %2").arg(textOf(change.after), before);
 }
 
 } // namespace das

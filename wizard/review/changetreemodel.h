@@ -53,7 +53,8 @@ private:
 
     std::vector<Row> rowsByNode() const;
     std::vector<Row> rowsByFile() const;
-    void setShown();
+    void findRows();
+    const Row &shown() const { return m_search.isEmpty() ? m_all : m_found; }
     /// What is searched for.
     struct Wanted;
     std::vector<Row> found(const std::vector<Row> &rows, const Wanted &wanted) const;
@@ -64,16 +65,16 @@ private:
     const NodePreview &nodeOf(const Row &row) const { return m_preview.nodes[row.node]; }
     const FilePreview &fileOf(const Row &row) const { return nodeOf(row).files[row.file]; }
     const ChangePreview &changeOf(const Row &row) const { return fileOf(row).changes[row.change]; }
-    QString textOf(const SharedTexts::Text &text) const { return m_preview.texts.textOf(text); }
+    QString textOf(SharedTexts::Text text) const { return m_preview.texts.textOf(text); }
     QString titleOf(const Row &row) const;
     QString detailOf(const Row &row) const;
     QString countOf(const Row &row) const;
     QString toolTipOf(const Row &row) const;
 
     ClusterPreview m_preview;
-    std::vector<Row> m_all;
+    Row m_all;   ///< above the first ones; no row itself
+    Row m_found; ///< the same, of those that the search leaves
     QString m_search;
-    Row m_shown; ///< above the first ones; no row itself
 };
 
 } // namespace das

@@ -170,7 +170,7 @@ void DiffView::markLines()
     for (int i = 0; i < m_rows.size();) {
         const Row &row = m_rows[i];
         if (row.kind == RowKind::Heading) {
-            mark(i, 0, -1, palette().color(QPalette::AlternateBase));
+            markRows(i, i, palette().color(QPalette::AlternateBase));
             mark(i, 0, row.text.size(), palette().color(QPalette::AlternateBase));
             m_selections.last().format.setForeground(secondaryText(palette(), QPalette::Base));
         }
@@ -180,9 +180,14 @@ void DiffView::markLines()
         }
         int end = i;
         while (end < m_rows.size() && isChange(m_rows[end].kind)) {
-            const bool isAdded = m_rows[end].kind == RowKind::Added;
-            mark(end++, 0, -1,
-                 diffColour(isAdded ? DiffColour::AddedLine : DiffColour::RemovedLine, palette()));
+            const int first = end;
+            const RowKind kind = m_rows[first].kind;
+            while (end < m_rows.size() && m_rows[end].kind == kind)
+                ++end;
+            markRows(
+                first, end - 1,
+                diffColour(kind == RowKind::Added ? DiffColour::AddedLine : DiffColour::RemovedLine,
+                           palette()));
         }
         markWords(i, end);
         i = end;
@@ -205,23 +210,30 @@ void DiffView::markWords(int first, int end)
     }
 }
 
-/// A length of -1 marks the whole width of the line.
+/// Over the whole width, with all of their lines on the screen.
+void DiffView::markRows(int first, int last, const QColor &colour)
+{
+    QTextEdit::ExtraSelection selection;
+    selection.format.setBackground(colour);
+    selection.format.setProperty(QTextFormat::FullWidthSelection, true);
+    selection.cursor = QTextCursor(document()->findBlockByNumber(first));
+    selection.cursor.setPosition(document()->findBlockByNumber(last).position(),
+                                 QTextCursor::KeepAnchor);
+    selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
+    selection.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
+    m_selections.append(selection);
+}
+
 void DiffView::mark(int row, qsizetype start, qsizetype length, const QColor &colour)
 {
     if (length == 0)
         return;
     QTextEdit::ExtraSelection selection;
     selection.format.setBackground(colour);
-    selection.format.setProperty(QTextFormat::FullWidthSelection, length < 0);
     selection.cursor = QTextCursor(document()->findBlockByNumber(row));
-    if (length < 0) { // all of its lines on the screen
-        selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
-        selection.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
-    } else {
-        const int from = selection.cursor.position() + int(start);
-        selection.cursor.setPosition(from);
-        selection.cursor.setPosition(from + int(length), QTextCursor::KeepAnchor);
-    }
+    const int from = selection.cursor.position() + int(start);
+    selection.cursor.setPosition(from);
+    selection.cursor.setPosition(from + int(length), QTextCursor::KeepAnchor);
     m_selections.append(selection);
 }
 

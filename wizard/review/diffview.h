@@ -58,6 +58,7 @@ private:
     void addLine(QStringView line, Row &next);
     void markLines();
     void markWords(int first, int end);
+    void markRows(int first, int last, const QColor &colour);
     void mark(int row, qsizetype start, qsizetype length, const QColor &colour);
     void applyFont();
     void placeGutter();

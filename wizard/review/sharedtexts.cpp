@@ -3,40 +3,80 @@
 #include <QStringMatcher>
 #include <QStringTokenizer>
 
+#include <algorithm>
+
 namespace das {
 
 SharedTexts::Text SharedTexts::add(const QString &text)
 {
-    Text numbers;
-    if (text.isEmpty())
-        return numbers;
-    numbers.reserve(text.count(u'\n') + 1);
-    for (const QStringView line : QStringTokenizer(text, u'\n')) {
-        auto known = m_numbers.constFind(line);
-        if (known == m_numbers.constEnd()) {
-            m_lines.append(line.toString());
-            known = m_numbers.insert(m_lines.last(), int(m_numbers.size()));
-        }
-        numbers.append(*known);
+    const size_t hash = qHash(text);
+    for (const Text known : m_byHash.values(hash)) {
+        if (textOf(known) == text)
+            return known;
     }
-    return numbers;
+    m_texts.append(runsOf(text));
+    return *m_byHash.insert(hash, Text(m_texts.size() - 1));
 }
 
-QString SharedTexts::textOf(const Text &text) const
+QList<SharedTexts::Run> SharedTexts::runsOf(const QString &text)
+{
+    constexpr qsizetype kMaxRuns = 64;
+    QList<Run> runs;
+    for (const QStringView line : QStringTokenizer(text, u'\n')) {
+        const qsizetype next = runs.isEmpty() ? -1 : runs.last().end;
+        const bool follows = next >= 0 && next < m_lines.size() && m_lines.at(next) == line;
+        const qsizetype place = follows ? next : m_places.value(line, m_lines.size());
+        if (place == m_lines.size())
+            append(line.toString());
+        if (place == next)
+            ++runs.last().end;
+        else
+            runs.append({place, place + 1});
+    }
+    if (runs.size() <= kMaxRuns)
+        return runs;
+    // Its lines are scattered. Once they are in its order, the texts of other nodes can follow it.
+    const qsizetype begin = m_lines.size();
+    for (const QString &line : linesOf(runs))
+        append(line);
+    return {{begin, m_lines.size()}};
+}
+
+void SharedTexts::append(const QString &line)
+{
+    m_places.insert(line, m_lines.size());
+    m_lines.append(line);
+}
+
+QStringList SharedTexts::linesOf(const QList<Run> &runs) const
 {
     QStringList lines;
-    lines.reserve(text.size());
-    for (const int number : text)
-        lines.append(m_lines[number]);
-    return lines.join(u'\n');
+    for (const Run &run : runs)
+        lines += m_lines.sliced(run.begin, run.end - run.begin);
+    return lines;
 }
 
-QList<bool> SharedTexts::linesWith(const QStringMatcher &wanted) const
+QString SharedTexts::textOf(Text text) const
 {
-    QList<bool> holding;
-    holding.reserve(m_lines.size());
+    return linesOf(m_texts[text]).join(u'\n');
+}
+
+bool SharedTexts::isOneLine(Text text) const
+{
+    const QList<Run> &runs = m_texts[text];
+    return runs.size() == 1 && runs.first().end == runs.first().begin + 1;
+}
+
+QList<bool> SharedTexts::textsWith(const QStringMatcher &wanted) const
+{
+    QList<int> foundBefore{0}; // each line
     for (const QString &line : m_lines)
-        holding.append(wanted.indexIn(line) >= 0);
+        foundBefore.append(foundBefore.last() + (wanted.indexIn(line) >= 0 ? 1 : 0));
+    QList<bool> holding;
+    for (const QList<Run> &runs : m_texts)
+        holding.append(std::ranges::any_of(runs, [&foundBefore](const Run &run) {
+            return foundBefore[run.end] > foundBefore[run.begin];
+        }));
     return holding;
 }
 
