@@ -97,7 +97,7 @@ QString ipv6In(const QString &text)
         u"(?:(?:\\A|,)\\s*(?=[\\w:.%]+\\s*(?:,|\\z))|\\[|@|//|host=)"
         "((?=[0-9a-f:.]*::|(?:[0-9a-f]{1,4}:){7})[0-9a-f:.]+)"_s,
         QRegularExpression::CaseInsensitiveOption);
-    return pattern.match(text).captured(1);
+    return text.contains(u':') ? pattern.match(text).captured(1) : QString();
 }
 
 /// (facts: launcher, ipv4).

@@ -571,7 +571,8 @@ void TestDatabasesPage::sql_WithoutProductSaysWhy()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.product.clear();
-    const Screen screen(plan);
+    Screen screen(plan);
+    screen.click("showSqlButton");
     QCOMPARE(screen.find<QPlainTextEdit>("databasesSqlText")->toPlainText(), QString());
     QVERIFY(!screen.find<QAbstractButton>("copySqlButton")->isEnabled());
 }

@@ -129,6 +129,7 @@ private slots:
     void everyPage_data();
     void everyPage();
     void aPasswordThatIsShownIsHiddenWithItsPage();
+    void aPasswordThatIsShownStaysSoWhileItIsTyped();
     void aHiddenPasswordCannotBeCopied();
     void everyWayToWrite_data();
     void everyWayToWrite();
@@ -284,6 +285,17 @@ void TestWindowLeaks::aPasswordThatIsShownIsHiddenWithItsPage()
     goTo(u"changes"_s);
     QVERIFY(!show->isChecked());
     checkWindows();
+}
+
+void TestWindowLeaks::aPasswordThatIsShownStaysSoWhileItIsTyped()
+{
+    goTo(u"databases"_s);
+    auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
+    field->setShown(true);
+    QTest::keyClick(field, Qt::Key_1);
+    QVERIFY(field->isShown());
+    QTest::keyClick(field, Qt::Key_Backspace);
+    field->setShown(false);
 }
 
 void TestWindowLeaks::aHiddenPasswordCannotBeCopied()

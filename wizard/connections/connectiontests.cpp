@@ -110,7 +110,8 @@ ConnectionCounts ConnectionTests::counts(const QStringList &probes) const
     ConnectionCounts counts;
     for (const QString &probe : chosen(probes)) {
         const bool isStale = isOutdated(probe);
-        for (const ConnectionTest &test : newestOf(probe))
+        const QList<ConnectionTest> newest = newestOf(probe);
+        for (const ConnectionTest &test : newest)
             addTo(counts, test, isStale);
         const auto run = m_runs.find(probe);
         if (run == m_runs.end() || !run->second.endedAt.isValid())

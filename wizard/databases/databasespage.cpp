@@ -147,7 +147,8 @@ void DatabasesPage::load(const ClusterPlan &plan)
     m_form->load(plan);
     m_rows->load(plan);
     loadTable(plan);
-    m_sql->load();
+    if (m_sql->isVisible())
+        m_sql->load();
 }
 
 void DatabasesPage::addHeaderButtons()

@@ -57,6 +57,12 @@ void SqlView::load()
         m_text->setPlainText(sql);
 }
 
+void SqlView::showEvent(QShowEvent *event)
+{
+    load();
+    QWidget::showEvent(event);
+}
+
 void SqlView::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);

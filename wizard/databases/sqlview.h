@@ -17,10 +17,11 @@ class SqlView : public QWidget {
 public:
     explicit SqlView(PlanSession &session, QWidget *parent = nullptr);
 
-    /// Makes the statements again.
+    /// Makes the statements again, as it does whenever it is shown.
     void load();
 
 protected:
+    void showEvent(QShowEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:

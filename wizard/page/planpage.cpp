@@ -36,11 +36,9 @@ PlanPage::PlanPage(PlanSession &session, const PageHeading &heading, QStringList
     const auto follow = [this] {
         if (isVisible())
             reload();
-        emit completeChanged();
     };
     connect(&session, &PlanSession::planChanged, this, follow);
     connect(&session, &PlanSession::issuesChanged, this, follow);
-    connect(this, &PlanPage::statusChanged, this, &PlanPage::completeChanged);
 }
 
 QList<Issue> PlanPage::ownIssues() const
@@ -99,6 +97,7 @@ QList<QWidget *> PlanPage::tabStops() const
 void PlanPage::reload()
 {
     load(m_session.plan());
+    emit reloaded();
 }
 
 Dialogs &PlanPage::dialogs() const

@@ -68,7 +68,8 @@ public:
     /// Issues of required fields that are still empty.
     QList<Issue> ownMissing() const;
 
-    /// No error in the page's keys, found or missing, and nothing in reasonNotReady().
+    /// No error in the page's keys, found or missing, and nothing in reasonNotReady(). The footer
+    /// asks for it. Never emit completeChanged(): QWizard would hide and show the whole window.
     bool isComplete() const final;
     /// load(), then the page counts as visited.
     void initializePage() final;
@@ -106,6 +107,7 @@ public:
 signals:
     /// What status() or reasonNotReady() says has changed without the plan changing.
     void statusChanged();
+    void reloaded();
     /// The user wants to see the field of that key, which may be on another page.
     void goToRequested(const QString &where);
     /// The user wants another step ("changes").

@@ -80,6 +80,8 @@ QStringList PlannedChanges::missingPasswords() const
 
 void PlannedChanges::outdate()
 {
+    if (m_state == State::Outdated)
+        return;
     m_watcher.cancel();
     m_state = State::Outdated;
     m_preview = {};

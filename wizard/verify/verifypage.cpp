@@ -145,7 +145,7 @@ void VerifyPage::showEvent(QShowEvent *event)
 void VerifyPage::hideEvent(QHideEvent *event)
 {
     PlanPage::hideEvent(event);
-    // QWizard hides its page for a moment whenever it looks at the buttons.
+    // QWizard hides its page for a moment when it gets another one.
     QMetaObject::invokeMethod(
         this,
         [this] {

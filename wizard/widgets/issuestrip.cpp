@@ -193,6 +193,8 @@ void IssueStrip::rebuild()
 {
     const int focused = rowInFocus();
     QList<Issue> issues = m_further + m_session.issuesUnder(m_prefixes);
+    if (issues.isEmpty() && m_messages.isEmpty() && m_content != nullptr)
+        return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
     if (issues.size() <= kMaxStripRows)
         m_showsAll = false;

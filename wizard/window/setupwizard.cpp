@@ -229,6 +229,7 @@ void SetupWizard::connectPage(PlanPage &page)
 {
     page.setDialogs(*m_dialogs);
     connect(&page, &PlanPage::statusChanged, this, &SetupWizard::refresh);
+    connect(&page, &PlanPage::reloaded, this, &SetupWizard::refreshFooter);
     connect(&page, &PlanPage::goToRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
     connect(&page, &PlanPage::openPlanRequested, m_files, &PlanFiles::open);

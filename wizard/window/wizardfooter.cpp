@@ -85,6 +85,8 @@ void WizardFooter::setLeadsToReview(bool on)
 void WizardFooter::showPage(const PlanPage &page, bool hasBefore, bool hasAfter)
 {
     m_back->setEnabled(hasBefore && !page.holdsWindow());
+    for (const QWizard::WizardButton which : {QWizard::NextButton, QWizard::FinishButton})
+        m_wizard.button(which)->setEnabled(page.isComplete());
     const Reason reason = reasonOf(page, hasAfter);
     m_reason->setText(reason.text);
     m_reason->setToolTip(reason.text); // it may be cut

@@ -7,6 +7,7 @@
 #include "support/text.h"
 
 #include <QJsonArray>
+#include <QNetworkInterface>
 
 #include <atomic>
 #include <memory>
@@ -146,9 +147,10 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
         tasks.append(nameTask(name, resolver));
     if (input.profile == nullptr)
         return tasks;
+    const QList<QHostAddress> own = QNetworkInterface::allAddresses();
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (!isLocalAddress(node.ip))
+        if (!isLocalAddress(node.ip, own))
             continue;
         const auto run = [node, launcher = input.profile->launcher,
                           ports = effectivePorts(*input.profile, input.plan, node)](ProbeRun &now) {

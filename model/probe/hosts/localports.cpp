@@ -1,7 +1,5 @@
 #include "probe/hosts/localports.h"
 
-#include <QHostAddress>
-#include <QNetworkInterface>
 #include <QTcpSocket>
 
 #include <algorithm>
@@ -21,11 +19,10 @@ bool isPortTaken(const QString &address, int port)
            socket.error() == QAbstractSocket::AddressInUseError;
 }
 
-bool isLocalAddress(const QString &address)
+bool isLocalAddress(const QString &address, const QList<QHostAddress> &own)
 {
     const QHostAddress wanted(address.trimmed());
-    return !wanted.isNull() &&
-           (wanted.isLoopback() || QNetworkInterface::allAddresses().contains(wanted));
+    return !wanted.isNull() && (wanted.isLoopback() || own.contains(wanted));
 }
 
 QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node)
