@@ -18,6 +18,7 @@ servers() { sh tests/realservers/run.sh build/release/app/das-setup; }
 
 # A cluster of real servers is deployed, changed and taken back.
 cluster() {
+    build_with release firsthour
     sh tests/realcluster/run.sh build/release/app/das-setup
     sh tests/realcluster/run.sh build/release/app/das-setup first_deployment synchronized_artifact
     sh tests/realcluster/run.sh build/release/app/das-setup first_hour
@@ -50,7 +51,10 @@ readme() {
     sh packaging/tryreadme.sh trixie
 }
 
-slow() { ctest --preset release -L slow -j 4; }
+slow() {
+    build_with release all
+    ctest --preset release -L slow -j 4
+}
 
 build_with() { # PRESET TARGET
     cmake --preset "$1" && nice cmake --build --preset "$1" --target "$2"

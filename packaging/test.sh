@@ -14,5 +14,5 @@ if [ $# -gt 0 ]; then
     names=$(printf '|%s' "$@")
     exec ctest --preset release -R "^(${names#|})\$"
 fi
-cmake --build --preset release --target all
+cmake --build --preset release --target das-setup das-setup-wizard das_quick_tests
 exec ctest --preset release -LE slow -j "$(nproc)"

@@ -1,9 +1,9 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Test Xml)
+find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Network Test Xml)
 find_package(yaml-cpp REQUIRED)
 
 # Tests need not be fast: so they compile faster. The programs and their libraries are as they are shipped.
 # SHELL: keeps the second option, which stands before the definition, too.
-add_compile_options("$<${DAS_HARDENED}:SHELL:-O0 -U_FORTIFY_SOURCE>")
+add_compile_options("$<${DAS_HARDENED}:SHELL:-O0 -U_FORTIFY_SOURCE -fno-stack-protector -fno-stack-clash-protection>")
 
 # Each test links most of the program: gold does that in a third of the time.
 include(CheckLinkerFlag)
@@ -19,13 +19,13 @@ endif()
 
 # What every test includes, compiled once; its definitions may be no more than those of each test.
 set(DAS_TEST_HEADERS
-    <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QRegularExpression>
-    <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional>)
+    <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QProcess>
+    <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional> <tl/expected.hpp>)
 # As libraries are: the programs here use headers that were precompiled for one.
 add_compile_options(-fPIC)
 add_library(das_testheaders STATIC support/treesnapshot.cpp)
 target_include_directories(das_testheaders PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(das_testheaders PUBLIC Qt6::Test PRIVATE das_options)
+target_link_libraries(das_testheaders PUBLIC Qt6::Network Qt6::Test PRIVATE das_options)
 target_precompile_headers(das_testheaders PRIVATE ${DAS_TEST_HEADERS})
 
 # Needs no part of the program.
@@ -37,7 +37,7 @@ add_library(das_testbase STATIC
     support/stock.cpp
     support/tracedrun.cpp
 )
-target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE Qt6::Network das_options)
+target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE das_options)
 target_compile_definitions(das_testbase PRIVATE
     DAS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DAS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 
@@ -82,8 +82,13 @@ add_library(das_testservers STATIC
     support/zookeeperserver.cpp
 )
 target_link_libraries(das_testservers PUBLIC das_services das_testcli
-                      PRIVATE das_options das_testwire das_wire das_zookeeper Qt6::Network)
+                      PRIVATE das_options das_testwire das_wire das_zookeeper)
+foreach(library das_testbase das_testpacks das_testcli das_testservers)
+    target_precompile_headers(${library} REUSE_FROM das_testheaders)
+endforeach()
 
+# Those that packaging/test.sh runs.
+add_custom_target(das_quick_tests)
 # For the sanitizers: tests of the model, and of what threads share.
 add_custom_target(das_unit_tests)
 add_custom_target(das_thread_tests)
@@ -108,6 +113,9 @@ function(das_add_test path)
     if("cli" IN_LIST arg_LABELS)
         target_compile_definitions(${name} PRIVATE DAS_SETUP_PROGRAM="$<TARGET_FILE:das-setup>")
         add_dependencies(${name} das-setup)
+    endif()
+    if(NOT "slow" IN_LIST arg_LABELS)
+        add_dependencies(das_quick_tests ${name})
     endif()
     if("unit" IN_LIST arg_LABELS AND NOT "broad" IN_LIST arg_LABELS AND NOT "slow" IN_LIST arg_LABELS)
         add_dependencies(das_unit_tests ${name})
@@ -134,7 +142,8 @@ add_library(das_guitestsupport STATIC
 )
 target_link_libraries(das_guitestsupport PUBLIC das_testcli das_wizard PRIVATE das_options)
 set_target_properties(das_guitestsupport PROPERTIES AUTOMOC ON)
-target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS} <QLabel> <QLineEdit> <QTableView> <QWidget>)
+target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
+                          <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/person.h)
 
 add_library(das_english OBJECT support/english.cpp)
 target_link_libraries(das_english PRIVATE das_support das_options)
@@ -315,9 +324,6 @@ target_compile_definitions(tst_wizardhelp PRIVATE DAS_SETUP_WIZARD_PROGRAM="$<TA
 add_dependencies(tst_wizardhelp das-setup-wizard)
 target_link_libraries(tst_ansibleexport PRIVATE yaml-cpp)
 target_sources(tst_applykilled PRIVATE support/faultpoints.cpp)
-target_link_libraries(tst_hostsprobe PRIVATE Qt6::Network)
-target_link_libraries(tst_nodecheckrun PRIVATE Qt6::Network)
-target_link_libraries(tst_windowrollout PRIVATE Qt6::Network)
 target_link_libraries(tst_keyring PRIVATE Qt6::DBus)
 add_dependencies(tst_createtables das_plugins)
 add_dependencies(tst_rollout das_plugins)
@@ -325,14 +331,8 @@ add_dependencies(tst_postgresprobe das_plugins)
 add_dependencies(tst_windowrollout das_plugins)
 target_link_libraries(tst_testall PRIVATE das_services)
 target_link_libraries(tst_keyringpasswords PRIVATE Qt6::DBus)
-target_link_libraries(tst_mysqlsession PRIVATE Qt6::Network)
-target_link_libraries(tst_postgresprobe PRIVATE Qt6::Network)
-target_link_libraries(tst_probesocket PRIVATE Qt6::Network)
-target_link_libraries(tst_svnprobe PRIVATE Qt6::Network)
 target_compile_definitions(tst_screenreader PRIVATE DAS_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
 add_dependencies(tst_screenreader das-setup-wizard)
-# QTest has more in it with Network.
-set_target_properties(tst_checkscript tst_hostsprobe tst_mysqlsession tst_postgresprobe tst_probesocket tst_nodecheckrun tst_svnprobe tst_windowrollout PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 # They measure the GUI thread, so nothing else may run beside them.
 set_tests_properties(tst_liveliness tst_testall PROPERTIES RUN_SERIAL ON)
 # Its hosts would find the servers of other tests.

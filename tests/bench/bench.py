@@ -39,6 +39,7 @@ class Bench:
         self.programs, self.runs, self.folder = programs, runs, folder
         self.environment = dict(os.environ, DAS_SETUP_MYSQL_PASSWORD="sample", DAS_SETUP_SVN_PASSWORD="sample",
                                 XDG_CACHE_HOME=self.path("cache"), XDG_CONFIG_HOME=self.path("config"),
+                                XDG_DATA_HOME=self.path("data"),
                                 QT_QPA_PLATFORM="offscreen", DBUS_SESSION_BUS_ADDRESS="disabled:")
         self.cost(programs[-1], "sample", "--out", folder)
         with open(self.path("sample.dasplan")) as file:
@@ -143,7 +144,7 @@ class Bench:
         self.row("import, 70 homes", **self.verb("import", *homes, "--out", self.path("found.dasplan")))
 
     def compilers(self, reference):
-        """What the two commands of the README build. The second goes on where the first has ended."""
+        """What the two commands of the README build. Each figure is that of a new clone: the second includes the first."""
         self.environment["CCACHE_DISABLE"] = "1"
         second = {}
 
@@ -155,10 +156,12 @@ class Bench:
             subprocess.run(["cmake", "--preset", "release"], cwd=tree, check=True, stdout=subprocess.DEVNULL)
             build = ["cmake", "--build", os.path.join(tree, "build", "release"), "-j", str(os.cpu_count()), "--target"]
             cost = self.cost(*build, "das-setup", "das-setup-wizard", passes=(0,))
-            second.setdefault(commit, []).append(self.cost(*build, "all", passes=(0,)))
+            with open(os.path.join(tree, "packaging", "test.sh")) as script:
+                tests = self.cost(*build, "das_quick_tests" if "das_quick_tests" in script.read() else "all", passes=(0,))
+            second.setdefault(commit, []).append((cost[0] + tests[0], max(cost[1], tests[1])))
             return cost
 
-        for title, work in ("compiling the programs", first), ("compiling the tests", lambda commit: second[commit].pop(0)):
+        for title, work in ("compiling for run.sh", first), ("compiling for test.sh", lambda commit: second[commit].pop(0)):
             self.row(title, lambda: work("HEAD"), **{reference: lambda: work(reference)})
 
     def changes_page(self):
