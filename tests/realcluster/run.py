@@ -156,8 +156,9 @@ def nodes_like_their_peer():
 
 def first_hour():
     cluster.walk_in_the_window()
-    logs = [host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log' for host in cluster.hosts[:2]]
-    expect('both servers say so', all('WSO2 Carbon started in' in log.read_text() and 'Member joined' in log.read_text() for log in logs))
+    logs = [(host.root / 'opt/wso2das-3.1.0/repository/logs/wso2carbon.log').read_text() for host in cluster.hosts[:2]]
+    expect('both servers have started', all('WSO2 Carbon started in' in log for log in logs))
+    expect('the earlier one has seen the other join', any('Member joined' in log for log in logs))
 
 
 STEPS = (first_deployment, synchronized_artifact, nothing_to_do, changed_value, lost_connection, added_node,
