@@ -32,7 +32,10 @@ bool SshServer::start(const QString &publicKeyFile)
 bool SshServer::start(const QString &publicKeyFile, const SshComputer &computer)
 {
     configure(publicKeyFile, "ListenAddress " + computer.address.toUtf8() + ":22\n",
-              "JAVA_HOME=" + computer.javaHome.toUtf8());
+              "JAVA_HOME=" + computer.javaHome.toUtf8() +
+                  " TMPDIR=" + m_process.path(u"tmp"_s).toUtf8());
+    QDir().mkpath(
+        m_process.path(u"tmp"_s)); // what lies there is named after the installation folder
     QFile::copy(u"/etc/hosts"_s, m_process.path(u"hosts"_s));
     const QString begin =
         u"mount --bind \"$0\" /opt && mount --bind hosts /etc/hosts && exec \"$@\""_s;

@@ -53,11 +53,11 @@ def address(configuration):
                     for name in ('localMemberHost', 'localMemberPort'))
 
 
-def tell_others(home, text):
+def tell_others(text):
     for pid in os.listdir(MEMBERS):
         with open(os.path.join(MEMBERS, pid), encoding='utf-8') as source:
             other = source.read()
-        if other not in (home, ''):  # empty while that one is writing it
+        if other and os.path.exists('/proc/' + pid):  # empty while that one is writing it
             log('/proc/%s/root%s' % (pid, other), WKA, text)  # which may see another /home than we do
 
 
@@ -95,7 +95,7 @@ def serve(properties):
     def stop(_signal, _frame):
         note('-' + home)
         os.remove(mark)
-        tell_others(home, 'Member left [%d]: /%s' % (os.getpid(), own))
+        tell_others('Member left [%d]: /%s' % (os.getpid(), own))
         sys.exit(0)
 
     def start_again(_signal, _frame):
@@ -108,7 +108,7 @@ def serve(properties):
         log(home, 'org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent',
             'Cluster initialization completed')
     elif own:
-        tell_others(home, 'Member joined [%d]: /%s' % (os.getpid(), own))
+        tell_others('Member joined [%d]: /%s' % (os.getpid(), own))
         log(home, 'org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent',
             'Cluster initialization completed')
     tell_roles(home, properties, is_first=not os.listdir(MEMBERS))
