@@ -163,6 +163,7 @@ set(sources
     rollout/nodesurvey.cpp
     rollout/hostkeys.cpp
     rollout/leftnodes.cpp
+    rollout/playbooks.cpp
     rollout/remoteimport.cpp
     rollout/rollout.cpp
     rollout/rolloutschedule.cpp
