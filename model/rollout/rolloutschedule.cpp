@@ -366,7 +366,10 @@ Result<RolloutSchedule> scheduleFullRestart(const ClusterPlan &plan, const Produ
             return std::ranges::find(restarts, action.node, &NodeAction::node) != restarts.end();
         });
         schedule.actions = restarts + schedule.actions;
-        schedule.stages = QList<RolloutStage>{{u"check.yml"_s}, {kStopAll}} + schedule.stages;
+        // With the name of the deployment each node remembers that its server ran.
+        const RolloutStage stop{.playbook = kStopAll,
+                                .variables = schedule.stages.first().variables};
+        schedule.stages = QList<RolloutStage>{{u"check.yml"_s}, stop} + schedule.stages;
         return schedule;
     });
 }
@@ -378,12 +381,20 @@ RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey>
     QList<NodePlan> restarting;
     RolloutStage writing{.playbook = u"restore.yml"_s};
     RolloutStage stopping{.playbook = u"rollback.yml"_s};
+    RolloutStage starting{.playbook = u"start.yml"_s};
+    const bool isFullRestart = replacesPassword(changed);
     for (const NodePlan &node : schedule.order()) {
         const NodeSurvey now = schedule.found(node);
         if (!found.isEmpty() && (!changed.contains(now) || !now.wasWritten)) {
             schedule.say(node.id, 0, Text::tr("does not change"));
         } else if (!now.ran) {
             stopping.hosts.append(schedule.hostOf(node));
+        } else if (isFullRestart) {
+            writing.hosts.append(schedule.hostOf(node));
+            starting.hosts.append(schedule.hostOf(node));
+            schedule.say(node.id, 1,
+                         Text::tr("restarts together with all others; the database must accept the "
+                                  "previous password"));
         } else if (readsFilesAnew(now, now.earlierStart)) {
             restarting.append(node);
         } else {
@@ -403,7 +414,9 @@ RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey>
                               "that contains it to add it again"));
     schedule.restart(restarting, true);
     RolloutSchedule way = schedule.take();
-    for (const RolloutStage &stage : {writing, stopping}) {
+    const RolloutStage stop{.playbook = kStopAll, .hosts = starting.hosts};
+    starting.variables = {{u"das_witness"_s, starting.hosts.value(0)}};
+    for (const RolloutStage &stage : {stop, writing, stopping, starting}) {
         if (!stage.hosts.isEmpty())
             way.stages.append(stage);
     }

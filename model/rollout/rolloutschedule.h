@@ -62,7 +62,7 @@ Result<RolloutSchedule> scheduleFullRestart(const ClusterPlan &plan, const Produ
                                             QList<NodeSurvey> found);
 
 /// How the last deployment is taken back: what ran before it runs again with its old files, what it
-/// brought into the cluster stops.
+/// brought into the cluster stops. Where that replacesPassword(), the servers restart together.
 RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey> &found);
 
 } // namespace das

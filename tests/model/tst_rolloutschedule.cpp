@@ -73,6 +73,22 @@ private slots:
         QVERIFY(changesServers(*schedule));
     }
 
+    void the_previous_password_comes_back_with_a_full_restart()
+    {
+        QList<NodeSurvey> found = running();
+        for (NodeSurvey &node : found) {
+            node.files = {{u"conf/datasources/master-datasources.xml"_s, {u"password"_s}, true}};
+            node.wasWritten = node.ran = true;
+        }
+        const RolloutSchedule schedule = scheduleRestore(m_plan, found);
+        QStringList order;
+        for (const RolloutStage &stage : schedule.stages) {
+            order.append(stage.playbook);
+            QCOMPARE(stage.hosts.size(), m_plan.nodes.size());
+        }
+        QCOMPARE(order, (QStringList{u"stop.yml"_s, u"restore.yml"_s, u"start.yml"_s}));
+    }
+
     void cluster_that_runs_as_planned_is_left_alone()
     {
         QList<NodeSurvey> found = running();

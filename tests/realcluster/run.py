@@ -130,6 +130,17 @@ def new_password_for_others():
     cluster.expect_running(1, 2)
 
 
+def previous_password_for_others():
+    before = [host.configuration() for host in cluster.hosts[:2]]
+    cluster.change_password('theirs', 'old password')
+    with cluster.watched() as seen:
+        cluster.deploy('--back', '--yes')
+    expect('both stopped before one started', [runs for _, runs in seen.events] == [False, False, True, True], seen)
+    wanted = [{path: text.replace(b'new password', b'old password') for path, text in files.items()} for files in before]
+    expect('the files are as they were', wanted == [host.configuration() for host in cluster.hosts[:2]])
+    cluster.expect_running(1, 2)
+
+
 def nodes_like_their_peer():
     """One is lost with all its files, and one is added."""
     first, second, third = cluster.hosts
@@ -162,7 +173,8 @@ def first_hour():
 
 
 STEPS = (first_deployment, synchronized_artifact, nothing_to_do, changed_value, lost_connection, added_node,
-         server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others, nodes_like_their_peer, first_hour)
+         server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others,
+         previous_password_for_others, nodes_like_their_peer, first_hour)
 APART = (synchronized_artifact, first_hour)  # on hosts of their own, when they are named
 try:
     for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or [step for step in STEPS if step not in APART]:

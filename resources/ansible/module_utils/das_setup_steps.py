@@ -223,6 +223,8 @@ def start(module):
 def stop(module):
     job = Job(module)
     if not job.is_begun and is_running(module) and not module.check_mode:
+        if module.params['rollout']:
+            begin_writing(module)
         job.begin(Bundle(module), ['stop'], started_by(module, module.params['start']))
     elif not job.is_begun:
         return dict(changed=False)
