@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype kMaximumDepth = 200;
 constexpr qsizetype kRememberedLength =
-    1'000'000; ///< characters: the files of a home, several times over
+    500'000; ///< characters: the files of a home, several times over
 
 bool isXmlSpace(QChar c)
 {
