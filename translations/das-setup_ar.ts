@@ -7330,6 +7330,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>شغّل كل المفهرِسات. أثناء الانتظار قد تتأخر هذه العقدة في تسجيل الأعضاء الجدد: تحقق مجددًا بعد دقيقتين</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>يسرد القيم التي تختلف عن خطة أخرى</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>يُعاد تشغيلها مع كل العقد الأخرى؛ يجب أن تقبل قاعدة البيانات كلمة المرور السابقة</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10676,6 +10684,18 @@ before: %2</source>
         <source>Cancel</source>
         <translation>إلغاء</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>مقارنة بخطة</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>%1 في هذه الخطة، و%2 في الأخرى</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>القيم المختلفة: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11582,6 +11602,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>&amp;المظهر</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>م&amp;قارنة بخطة...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11982,6 +12006,22 @@ before: %2</source>
             <numerusform>%n اتصالًا</numerusform>
             <numerusform>%n اتصال</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>للقارئ التالي لهذه الخطة</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>تُحفظ في الخطة. لا تُدخل فيها كلمة مرور.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>&amp;ملاحظة</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>تغيير الملاحظة</translation>
     </message>
 </context>
 <context>

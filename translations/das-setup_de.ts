@@ -7306,6 +7306,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Starten Sie alle Indexer. Solange er wartet, meldet dieser Knoten neue Mitglieder evtl. verspätet: Prüfen Sie in zwei Minuten erneut</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>Listet die Werte auf, die von einem anderen Plan abweichen</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>startet zusammen mit allen anderen neu; die Datenbank muss das vorige Passwort annehmen</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10396,6 +10404,18 @@ vorher: %2</translation>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>Mit Plan vergleichen</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>%1 in diesem Plan, %2 im anderen</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>Abweichende Werte: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11242,6 +11262,10 @@ vorher: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>&amp;Erscheinungsbild</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>Mit Plan &amp;vergleichen...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11618,6 +11642,22 @@ vorher: %2</translation>
             <numerusform>%n Verbindung</numerusform>
             <numerusform>%n Verbindungen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>Für alle, die diesen Plan als Nächste lesen</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>Sie wird im Plan gespeichert. Geben Sie hier kein Passwort ein.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>An&amp;merkung</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>Änderung der Anmerkung</translation>
     </message>
 </context>
 <context>

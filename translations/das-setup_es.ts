@@ -7306,6 +7306,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Arranque todos los indexadores. Mientras espera, este nodo puede registrar tarde los miembros nuevos: verifique de nuevo en dos minutos</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>Enumera los valores que difieren de otro plan</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>se reinicia junto con todos los demás; la base de datos debe aceptar la contraseña anterior</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10396,6 +10404,18 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>Comparar con un plan</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>%1 en este plan, %2 en el otro</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>Valores que difieren: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11242,6 +11262,10 @@ antes: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>A&amp;pariencia</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>Co&amp;mparar con un plan...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11618,6 +11642,22 @@ antes: %2</translation>
             <numerusform>%n conexión</numerusform>
             <numerusform>%n conexiones</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>Para quien lea este plan después</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>Se guarda en el plan. No escriba aquí ninguna contraseña.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>Co&amp;mentario</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>cambio del comentario</translation>
     </message>
 </context>
 <context>

@@ -7304,7 +7304,15 @@
     </message>
     <message>
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
-        <translation>Démarrez tous les indexeurs. Tant qu’il attend, ce nœud peut journaliser les nouveaux membres en retard : vérifiez de nouveau dans deux minutes</translation>
+        <translation>Démarrez tous les indexeurs. Tant qu’il attend, ce nœud peut journaliser les nouveaux membres en retard&#xa0;: vérifiez de nouveau dans deux minutes</translation>
+    </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>Liste les valeurs qui diffèrent d&apos;un autre plan</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>redémarre avec tous les autres&#xa0;; la base de données doit accepter le mot de passe précédent</translation>
     </message>
 </context>
 <context>
@@ -10396,6 +10404,18 @@ avant&#xa0;: %2</translation>
         <source>Cancel</source>
         <translation>Annuler</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>Comparer avec un plan</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>%1 dans ce plan, %2 dans l&apos;autre</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>Valeurs qui diffèrent&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11242,6 +11262,10 @@ avant&#xa0;: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>Apparen&amp;ce</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>Co&amp;mparer avec un plan...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11618,6 +11642,22 @@ avant&#xa0;: %2</translation>
             <numerusform>%n connexion</numerusform>
             <numerusform>%n connexions</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>Pour le prochain lecteur de ce plan</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>Elle est enregistrée dans le plan. N&apos;y saisissez pas de mot de passe.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>Re&amp;marque</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>modification de la remarque</translation>
     </message>
 </context>
 <context>

@@ -7300,6 +7300,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>すべてのインデクサーを起動してください。待機中は新しいメンバーの記録が遅れることがあります。2 分後にもう一度検証してください</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>別のプランと異なる値を一覧表示します</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>他のすべてのノードと同時に再起動します。データベースが以前のパスワードを受け付ける必要があります</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10326,6 +10334,18 @@ before: %2</source>
         <source>Cancel</source>
         <translation>キャンセル</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>プランと比較</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>このプランでは %1、もう一方では %2</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>異なる値: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11157,6 +11177,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>外観(&amp;P)</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>プランと比較(&amp;M)...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11527,6 +11551,22 @@ before: %2</source>
         <translation>
             <numerusform>%n 接続</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>このプランを次に読む人へ</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>プランに保存されます。パスワードは入力しないでください。</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>メモ(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>メモの変更</translation>
     </message>
 </context>
 <context>

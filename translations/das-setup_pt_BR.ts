@@ -7306,6 +7306,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>Inicie todos os indexadores. Enquanto espera, este nó pode registrar novos membros com atraso: verifique de novo em dois minutos</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>Lista os valores que diferem de outro plano</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>reinicia junto com todos os outros; o banco de dados deve aceitar a senha anterior</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10396,6 +10404,18 @@ antes: %2</translation>
         <source>Cancel</source>
         <translation>Cancelar</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>Comparar com plano</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>%1 neste plano, %2 no outro</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>Valores que diferem: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11242,6 +11262,10 @@ antes: %2</translation>
         <source>A&amp;ppearance</source>
         <translation>A&amp;parência</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>Co&amp;mparar com plano...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11618,6 +11642,22 @@ antes: %2</translation>
             <numerusform>%n conexão</numerusform>
             <numerusform>%n conexões</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>Para o próximo leitor deste plano</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>É salva no plano. Não digite uma senha aqui.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>O&amp;bservação</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>alteração da observação</translation>
     </message>
 </context>
 <context>

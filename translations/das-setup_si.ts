@@ -7306,6 +7306,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>සියලු සුචිකාරක ආරම්භ කරන්න. රැඳී සිටින අතරතුර මෙම නෝඩය නව සාමාජිකයන් ප්‍රමාද වී සටහන් කළ හැක: මිනිත්තු දෙකකින් නැවත තහවුරු කරන්න</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>වෙනත් සැලැස්මකින් වෙනස් වන අගයන් ලැයිස්තුගත කරයි</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>අනෙක් සියල්ල සමඟ එකවර නැවත ආරම්භ වේ; දත්ත සමුදාය පෙර මුරපදය පිළිගත යුතුය</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10396,6 +10404,18 @@ before: %2</source>
         <source>Cancel</source>
         <translation>අවලංගු කරන්න</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>සැලැස්මක් සමඟ සසඳන්න</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>මෙම සැලැස්මේ %1, අනෙකේ %2</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>වෙනස් අගයන්: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11242,6 +11262,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>පෙනුම(&amp;P)</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>සැලැස්මක් සමඟ සසඳන්න(&amp;M)...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11618,6 +11642,22 @@ before: %2</source>
             <numerusform>සම්බන්ධතා %nක්</numerusform>
             <numerusform>සම්බන්ධතා %nක්</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>මෙම සැලැස්ම ඊළඟට කියවන්නාට</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>එය සැලැස්මේ සුරැකේ. එහි මුරපදයක් ඇතුළත් නොකරන්න.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>සටහන(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>සටහන වෙනස් කිරීම</translation>
     </message>
 </context>
 <context>

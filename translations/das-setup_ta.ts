@@ -7306,6 +7306,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>எல்லா அட்டவணையாக்கிகளையும் தொடங்கவும். காத்திருக்கும்போது இந்தக் கணு புதிய உறுப்பினர்களைத் தாமதமாகப் பதிவு செய்யலாம்: இரண்டு நிமிடங்களில் மீண்டும் சரிபார்க்கவும்</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>வேறொரு திட்டத்திலிருந்து வேறுபடும் மதிப்புகளைப் பட்டியலிடும்</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>மற்ற அனைத்துடனும் சேர்ந்து மறுதொடக்கம் ஆகும்; தரவுத்தளம் முந்தைய கடவுச்சொல்லை ஏற்க வேண்டும்</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10396,6 +10404,18 @@ before: %2</source>
         <source>Cancel</source>
         <translation>ரத்துசெய்</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>திட்டத்துடன் ஒப்பிடு</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>இந்தத் திட்டத்தில் %1, மற்றதில் %2</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>வேறுபடும் மதிப்புகள்: %1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11242,6 +11262,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>தோற்றம்(&amp;P)</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>திட்டத்துடன் ஒப்பிடு(&amp;M)...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11618,6 +11642,22 @@ before: %2</source>
             <numerusform>%n இணைப்பு</numerusform>
             <numerusform>%n இணைப்புகள்</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>இந்தத் திட்டத்தை அடுத்துப் படிப்பவருக்கு</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>இது திட்டத்தில் சேமிக்கப்படும். இதில் கடவுச்சொல்லை உள்ளிட வேண்டாம்.</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>குறிப்பு(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>குறிப்பின் மாற்றம்</translation>
     </message>
 </context>
 <context>

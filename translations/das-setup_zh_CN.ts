@@ -7300,6 +7300,14 @@
         <source>Start all indexers. While it waits, this node may log new members late: verify again in two minutes</source>
         <translation>请启动所有索引器。等待期间，此节点可能延迟记录新成员：请两分钟后再次验证</translation>
     </message>
+    <message>
+        <source>Lists the values that differ from another plan</source>
+        <translation>列出与另一计划不同的值</translation>
+    </message>
+    <message>
+        <source>restarts together with all others; the database must accept the previous password</source>
+        <translation>与所有其他节点一起重启；数据库必须接受先前的密码</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -10326,6 +10334,18 @@ before: %2</source>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
+    <message>
+        <source>Compare with plan</source>
+        <translation>与计划比较</translation>
+    </message>
+    <message>
+        <source>%1 in this plan, %2 in the other</source>
+        <translation>此计划中为 %1，另一计划中为 %2</translation>
+    </message>
+    <message>
+        <source>Values that differ: %1</source>
+        <translation>不同的值：%1</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanSession</name>
@@ -11157,6 +11177,10 @@ before: %2</source>
         <source>A&amp;ppearance</source>
         <translation>外观(&amp;P)</translation>
     </message>
+    <message>
+        <source>Co&amp;mpare with plan...</source>
+        <translation>与计划比较(&amp;M)...</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -11527,6 +11551,22 @@ before: %2</source>
         <translation>
             <numerusform>%n 个连接</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>For the next reader of this plan</source>
+        <translation>写给此计划的下一位读者</translation>
+    </message>
+    <message>
+        <source>It is saved in the plan. Do not enter a password in it.</source>
+        <translation>它会保存在计划中。请勿在其中输入密码。</translation>
+    </message>
+    <message>
+        <source>Re&amp;mark</source>
+        <translation>备注(&amp;M)</translation>
+    </message>
+    <message>
+        <source>change of the remark</source>
+        <translation>更改备注</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,7 @@
 #include "cli/secretsource.h"
 #include "import/keptsnapshots.h"
 #include "pack/snapshot.h"
+#include "plan/planvalues.h"
 #include "support/text.h"
 
 #include <QJsonObject>
@@ -75,6 +76,23 @@ void showSides(const QList<NodePlan> &nodes, bool asJson, CommandContext &contex
         context.printJson(array);
 }
 
+void showDifferences(const QString &otherFile, const ClusterPlan &plan, bool asJson,
+                     CommandContext &context)
+{
+    const std::optional<LoadedPlan> other = loadKnownPlan(otherFile, context);
+    if (!other)
+        return;
+    QJsonArray array;
+    for (const auto &[where, from, to] : differencesOf(other->plan, plan)) {
+        array.append(QJsonObject{{u"where"_s, where}, {u"from"_s, from}, {u"to"_s, to}});
+        if (!asJson)
+            context.print(u"%1: \"%2\" -> \"%3\""_s.arg(where, from, to));
+        context.exitCode = ExitNo;
+    }
+    if (asJson)
+        context.printJson(array);
+}
+
 QList<NodePlan> nodesNamed(const LoadedPlan &loaded, const QString &only)
 {
     QList<NodePlan> nodes = loaded.plan.nodes;
@@ -88,6 +106,8 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
     if (!loaded)
         return;
+    if (const QString other = arguments.text(u"--against"_s); !other.isEmpty())
+        return showDifferences(other, loaded->plan, arguments.flag(u"--json"_s), context);
     const QString only = arguments.text(u"--node"_s);
     if (!only.isEmpty() && loaded->plan.node(only) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
@@ -160,6 +180,8 @@ Command diffCommand()
          {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s},
          {u"--sides"_s, OptionKind::Flag,
           Text::tr("Shows what the last deployment changed, and what was edited since")},
+         {u"--against"_s, OptionKind::Text,
+          Text::tr("Lists the values that differ from another plan"), u"PLAN"_s},
          secretsOption(),
          jsonOption()},
         runDiff};

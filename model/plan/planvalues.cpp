@@ -1,5 +1,7 @@
 #include "plan/planvalues.h"
 
+#include <QMap>
+
 namespace das {
 
 namespace {
@@ -73,6 +75,23 @@ QList<PlanValue> valuesUnder(const ClusterPlan &plan, const QString &only)
     return values;
 }
 
+/// The values that can be compared with those of `other`, by the keys of PlanDifference.
+QMap<QString, QString> comparedTexts(const ClusterPlan &plan, const ClusterPlan &other)
+{
+    QMap<QString, QString> texts;
+    for (const PlanValue &each : valuesOf(plan)) {
+        QString where = each.where;
+        if (where.startsWith("nodes/"_L1)) {
+            const QString &id = plan.nodes[where.section(u'/', 1, 1).toInt()].id;
+            if (other.node(id) == nullptr && each.setting->key != "id"_L1)
+                continue;
+            where = u"nodes/%1/%2"_s.arg(id, each.setting->key);
+        }
+        texts.insert(where, textOf(each.value));
+    }
+    return texts;
+}
+
 } // namespace
 
 bool PlanValue::isText() const
@@ -111,6 +130,21 @@ const Setting *settingAt(const QString &where)
                       : where.startsWith("connections/"_L1) ? u"connections/*/"_s + key
                                                             : where);
     return found ? found->setting : nullptr;
+}
+
+QList<PlanDifference> differencesOf(const ClusterPlan &first, const ClusterPlan &second)
+{
+    const QMap<QString, QString> left = comparedTexts(first, second);
+    const QMap<QString, QString> right = comparedTexts(second, first);
+    QMap<QString, QString> all = left;
+    all.insert(right);
+    QList<PlanDifference> differences;
+    for (const QString &where : all.keys()) {
+        if (left.value(where) != right.value(where))
+            differences.append({where, withoutUrlPassword(left.value(where)),
+                                withoutUrlPassword(right.value(where))});
+    }
+    return differences;
 }
 
 QString textOf(const QVariant &value)

@@ -14,12 +14,17 @@
 #include "topology/services.h"
 #include "topology/slidelayout.h"
 #include "topology/topologylayout.h"
+#include "widgets/controls.h"
+#include "widgets/fieldhelp.h"
 
 #include <QApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QFutureWatcher>
+#include <QLabel>
+#include <QLineEdit>
 #include <QLocale>
+#include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -42,7 +47,7 @@ qsizetype nodeIndexOf(const TopologyRow &row)
 
 TopologyPage::TopologyPage(PlanSession &session)
     : PlanPage(session, {stepTitle(u"topology"_s), tr("Review the cluster before you deploy it.")},
-               {}),
+               {u"remark"_s}),
       m_tests(ConnectionTests::of(session)),
       m_tools(new DiagramToolBar),
       m_views(new QStackedWidget),
@@ -60,6 +65,7 @@ TopologyPage::TopologyPage(PlanSession &session)
     stack->addWidget(m_views, 1);
     body()->addLayout(stack, 1);
     body()->addWidget(m_panel);
+    addRemark();
     connectTools();
     connect(&m_view->boxes(), &DiagramScene::selectedBoxChanged, this, &TopologyPage::select);
     connect(&m_view->boxes(), &DiagramScene::boxActivated, this, &TopologyPage::goTo);
@@ -110,10 +116,43 @@ void TopologyPage::focusConnections()
     m_tools->focusTestAll();
 }
 
-void TopologyPage::load(const ClusterPlan & /*plan*/)
+void TopologyPage::load(const ClusterPlan &plan)
 {
+    if (m_isTyping)
+        return;
+    if (m_remark->text().trimmed() != plan.remark)
+        m_remark->setText(plan.remark);
     redraw();
     showTests();
+}
+
+void TopologyPage::addRemark()
+{
+    m_remark = new QLineEdit;
+    m_remark->setObjectName(u"remarkEdit"_s);
+    m_remark->setPlaceholderText(tr("For the next reader of this plan"));
+    setHelp(*m_remark, tr("It is saved in the plan. Do not enter a password in it."));
+    auto *label = new QLabel(tr("Re&mark"));
+    label->setBuddy(m_remark);
+    auto *row = newLayout<QHBoxLayout>();
+    row->addWidget(label);
+    row->addWidget(m_remark, 1);
+    body()->addLayout(row);
+    connect(m_remark, &QLineEdit::editingFinished, &session(), &PlanSession::endMerge);
+    connect(m_remark, &QLineEdit::textEdited, this, [this](const QString &text) {
+        const QScopedValueRollback typing(m_isTyping, true);
+        session().update(
+            tr("change of the remark"),
+            [&text](ClusterPlan &plan) { plan.remark = text.trimmed(); }, u"remark"_s);
+    });
+}
+
+bool TopologyPage::focusWhere(const QString &where)
+{
+    if (where != "remark"_L1)
+        return false;
+    m_remark->setFocus(Qt::OtherFocusReason);
+    return true;
 }
 
 void TopologyPage::redraw()

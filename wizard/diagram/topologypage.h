@@ -8,6 +8,7 @@
 #include "topology/topologystate.h"
 #include "topology/topologytable.h"
 
+class QLineEdit;
 class QStackedWidget;
 
 namespace das {
@@ -25,6 +26,7 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
+    bool focusWhere(const QString &where) override;
     void testConnections() override;
     void focusConnections() override;
 
@@ -32,6 +34,7 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
+    void addRemark();
     void connectTools();
     void testOrStop();
     void showTests();
@@ -67,6 +70,8 @@ private:
     DiagramView *m_view;
     TopologyTableView *m_table;
     SelectionPanel *m_panel;
+    QLineEdit *m_remark = nullptr;
+    bool m_isTyping = false; ///< the remark, which the drawing does not show
     TopologyDiagram m_diagram;
     TopologyState m_state;
     QList<TopologyRow> m_rows;
