@@ -5231,10 +5231,6 @@
         <translation>%1 ليس OSGi bundle: تتجاهله الخوادم</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>نزّل %1 من Maven Central (%2) وحدّده</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>مع %1 تضيع الأحداث الكبيرة</translation>
     </message>
@@ -7337,6 +7333,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>يُعاد تشغيلها مع كل العقد الأخرى؛ يجب أن تقبل قاعدة البيانات كلمة المرور السابقة</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>احصل على %1 (%2) عبر &quot;تنزيل ملفات jar&quot; أو عبر bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

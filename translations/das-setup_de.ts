@@ -5223,10 +5223,6 @@
         <translation>%1 ist kein OSGi-Bundle: Die Server lassen es weg</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Laden Sie %1 von Maven Central (%2) herunter, und geben Sie die Datei an</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>Mit %1 gehen große Events verloren</translation>
     </message>
@@ -7313,6 +7309,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>startet zusammen mit allen anderen neu; die Datenbank muss das vorige Passwort annehmen</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Holen Sie %1 (%2) mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

@@ -5223,10 +5223,6 @@
         <translation>%1 no es un bundle OSGi: los servidores lo omiten</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Descargue %1 de Maven Central (%2) e indíquelo</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>Con %1 se pierden los eventos grandes</translation>
     </message>
@@ -7313,6 +7309,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>se reinicia junto con todos los demás; la base de datos debe aceptar la contraseña anterior</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Obtenga %1 (%2) con «Descargar jar» o con bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

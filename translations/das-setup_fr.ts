@@ -5223,10 +5223,6 @@
         <translation>%1 n’est pas un bundle OSGi&#xa0;: les serveurs l’ignorent</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Télécharger %1 depuis Maven Central (%2) et l’indiquer</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>Avec %1, les grands événements se perdent</translation>
     </message>
@@ -7313,6 +7309,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>redémarre avec tous les autres&#xa0;; la base de données doit accepter le mot de passe précédent</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Obtenez %1 (%2) avec « Télécharger les jar » ou avec bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

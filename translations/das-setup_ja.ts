@@ -5221,10 +5221,6 @@
         <translation>%1 は OSGi バンドルではないため、サーバーに無視されます</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>%1 を Maven Central (%2) から入手し、指定してください</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>%1 があると、大きいイベントが失われます</translation>
     </message>
@@ -7307,6 +7303,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>他のすべてのノードと同時に再起動します。データベースが以前のパスワードを受け付ける必要があります</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>「jar をダウンロード」または bundle --fetch-jars で %1 (%2) を取得してください</translation>
     </message>
 </context>
 <context>

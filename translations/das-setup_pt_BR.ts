@@ -5223,10 +5223,6 @@
         <translation>%1 não é um bundle OSGi: os servidores o ignoram</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Baixe %1 do Maven Central (%2) e indique-o</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>Com %1, eventos grandes se perdem</translation>
     </message>
@@ -7313,6 +7309,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>reinicia junto com todos os outros; o banco de dados deve aceitar a senha anterior</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>Obtenha %1 (%2) com &quot;Baixar jars&quot; ou com bundle --fetch-jars</translation>
     </message>
 </context>
 <context>

@@ -5223,10 +5223,6 @@
         <translation>%1 OSGi bundle එකක් නොවේ: සේවාදායක එය අත්හරියි</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Maven Central (%2) වෙතින් %1 ලබාගෙන එය නම් කරන්න</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>%1 සමඟ විශාල සිදුවීම් නැති වේ</translation>
     </message>
@@ -7313,6 +7309,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>අනෙක් සියල්ල සමඟ එකවර නැවත ආරම්භ වේ; දත්ත සමුදාය පෙර මුරපදය පිළිගත යුතුය</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>&quot;jar බාගන්න&quot; හෝ bundle --fetch-jars මගින් %1 (%2) ලබා ගන්න</translation>
     </message>
 </context>
 <context>

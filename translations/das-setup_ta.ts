@@ -5223,10 +5223,6 @@
         <translation>%1 OSGi bundle அல்ல: சேவையகங்கள் அதைத் தவிர்த்துவிடும்</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>Maven Central-இலிருந்து (%2) %1-ஐப் பெற்று, அதைக் குறிப்பிடவும்</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>%1 இருந்தால் பெரிய நிகழ்வுகள் இழக்கப்படும்</translation>
     </message>
@@ -7313,6 +7309,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>மற்ற அனைத்துடனும் சேர்ந்து மறுதொடக்கம் ஆகும்; தரவுத்தளம் முந்தைய கடவுச்சொல்லை ஏற்க வேண்டும்</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>&quot;jar பதிவிறக்கு&quot; அல்லது bundle --fetch-jars மூலம் %1 (%2) ஐப் பெறவும்</translation>
     </message>
 </context>
 <context>

@@ -5221,10 +5221,6 @@
         <translation>%1 不是 OSGi bundle：服务器会忽略它</translation>
     </message>
     <message>
-        <source>Download %1 from Maven Central (%2) and choose it</source>
-        <translation>从 Maven Central（%2）获取 %1 并指定它</translation>
-    </message>
-    <message>
         <source>With %1 large events are lost</source>
         <translation>使用 %1 时，较大的事件会丢失</translation>
     </message>
@@ -7307,6 +7303,10 @@
     <message>
         <source>restarts together with all others; the database must accept the previous password</source>
         <translation>与所有其他节点一起重启；数据库必须接受先前的密码</translation>
+    </message>
+    <message>
+        <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
+        <translation>请使用“下载 jar”或 bundle --fetch-jars 获取 %1 (%2)</translation>
     </message>
 </context>
 <context>

@@ -89,7 +89,7 @@ Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
     const JarSurvey *jar = driverAround(input, *connection.type);
     if (jar == nullptr) {
         const JarSource &source = connection.type->download;
-        return byHand(Text::tr("Download %1 from Maven Central (%2) and choose it")
+        return byHand(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
                           .arg(source.name, source.artifact));
     }
     return {Text::tr("Use %1").arg(jar->path), [name = connection.name, path = jar->path,
