@@ -95,6 +95,17 @@ void keepSnapshotsCurrent(Playbooks &playbooks, const ClusterPlan &plan)
     });
 }
 
+/// Without a preparation nobody knows whether a new password is valid: servers restart one by one.
+Result<RolloutSchedule> scheduleOf(const ClusterWork &work, const QList<NodeSurvey> &found,
+                                   bool isBack, bool hasPreparation)
+{
+    const bool isFullRestart = hasPreparation && replacesPassword(found);
+    if (isBack)
+        return scheduleRestore(work.plan, found, isFullRestart);
+    return isFullRestart ? scheduleFullRestart(work.plan, *work.profile, found)
+                         : scheduleRollout(work.plan, *work.profile, found);
+}
+
 /// Looks what there is, then does what is left to do.
 Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, RolloutKind kind,
                           const RolloutAccess &access, const RolloutPreparation &prepare)
@@ -107,11 +118,7 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
     if (std::ranges::any_of(end->nodes, &NodeProgress::hasFailed) || !canChange(playbooks))
         return playbooks.end(false);
     const QList<NodeSurvey> found = playbooks.progress().found();
-    // Without a preparation nobody knows whether the new password is valid.
-    const Result<RolloutSchedule> schedule =
-        isBack                               ? scheduleRestore(work.plan, found)
-        : prepare && replacesPassword(found) ? scheduleFullRestart(work.plan, *work.profile, found)
-                                             : scheduleRollout(work.plan, *work.profile, found);
+    const Result<RolloutSchedule> schedule = scheduleOf(work, found, isBack, bool(prepare));
     if (!schedule)
         return tl::unexpected(schedule.error());
     if (const std::optional<RolloutEnd> early = endBefore(playbooks, *schedule, access, kind))
@@ -125,7 +132,7 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
         stage.variables.insert(u"das_ready"_s, std::exchange(ready, {}));
         if (isBack)
             stage.variables.insert(u"das_hosts_lines"_s, earlierHostsLines(work.plan));
-        end = playbooks.run(stage, prepare);
+        end = playbooks.run(stage, isBack ? RolloutPreparation() : prepare);
         if (!end || !end->isDone)
             return end;
     }

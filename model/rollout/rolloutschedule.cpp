@@ -374,7 +374,8 @@ Result<RolloutSchedule> scheduleFullRestart(const ClusterPlan &plan, const Produ
     });
 }
 
-RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey> &found)
+RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey> &found,
+                                bool isFullRestart)
 {
     ScheduleBuilder schedule(plan, found);
     const QList<NodeSurvey> changed = changedLast(found);
@@ -382,7 +383,6 @@ RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey>
     RolloutStage writing{.playbook = u"restore.yml"_s};
     RolloutStage stopping{.playbook = u"rollback.yml"_s};
     RolloutStage starting{.playbook = u"start.yml"_s};
-    const bool isFullRestart = replacesPassword(changed);
     for (const NodePlan &node : schedule.order()) {
         const NodeSurvey now = schedule.found(node);
         if (!found.isEmpty() && (!changed.contains(now) || !now.wasWritten)) {

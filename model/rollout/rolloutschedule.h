@@ -62,7 +62,8 @@ Result<RolloutSchedule> scheduleFullRestart(const ClusterPlan &plan, const Produ
                                             QList<NodeSurvey> found);
 
 /// How the last deployment is taken back: what ran before it runs again with its old files, what it
-/// brought into the cluster stops. Where that replacesPassword(), the servers restart together.
-RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey> &found);
+/// brought into the cluster stops. With `isFullRestart` the servers restart together.
+RolloutSchedule scheduleRestore(const ClusterPlan &plan, const QList<NodeSurvey> &found,
+                                bool isFullRestart = false);
 
 } // namespace das

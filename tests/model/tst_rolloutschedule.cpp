@@ -80,7 +80,7 @@ private slots:
             node.files = {{u"conf/datasources/master-datasources.xml"_s, {u"password"_s}, true}};
             node.wasWritten = node.ran = true;
         }
-        const RolloutSchedule schedule = scheduleRestore(m_plan, found);
+        const RolloutSchedule schedule = scheduleRestore(m_plan, found, true);
         QStringList order;
         for (const RolloutStage &stage : schedule.stages) {
             order.append(stage.playbook);
