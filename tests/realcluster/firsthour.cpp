@@ -49,7 +49,7 @@ private slots:
         m_typist.enter(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
         m_typist.person().click(u"downloadJarsButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
-                                 test::kComputing);
+                                 kDeploying);
         m_typist.goOnTo(u"nodes"_s);
         m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
         m_typist.person().press(Qt::Key_Return);
