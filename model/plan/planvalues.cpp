@@ -138,11 +138,12 @@ QList<PlanDifference> differencesOf(const ClusterPlan &first, const ClusterPlan 
     const QMap<QString, QString> right = comparedTexts(second, first);
     QMap<QString, QString> all = left;
     all.insert(right);
+    // urlOptions has no ? before its first parameter.
+    const auto shown = [](const QString &text) { return withoutUrlPassword(u'?' + text).mid(1); };
     QList<PlanDifference> differences;
     for (const QString &where : all.keys()) {
         if (left.value(where) != right.value(where))
-            differences.append({where, withoutUrlPassword(left.value(where)),
-                                withoutUrlPassword(right.value(where))});
+            differences.append({where, shown(left.value(where)), shown(right.value(where))});
     }
     return differences;
 }

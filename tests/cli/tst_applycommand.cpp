@@ -324,6 +324,10 @@ private slots:
                               QByteArray::number(m_plan.nodes[1].port) + "\" -> \"4100\"\n");
         QCOMPARE(run.exitCode, int(ExitNo));
         QCOMPARE(runVerb({u"diff"_s, other, u"--against"_s, other}).exitCode, int(ExitDone));
+
+        changed.connection().urlOptions = u"password=typed-by-mistake&a=b"_s;
+        QVERIFY_OK(writeFile(other, planToJson(changed), kPublicFile));
+        QVERIFY(runVerb({u"diff"_s, other, u"--against"_s, planFile()}).out.contains("-> \"a=b\""));
     }
 
     void sides_tell_what_was_written_from_what_was_edited_since()
