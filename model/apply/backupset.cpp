@@ -172,24 +172,39 @@ Result<> renameSet(BackupSet &set, const QString &name)
 {
     const QString from = set.folder();
     set.name = name;
-    const Result<> renamed = renameFile(from, set.folder());
-    return renamed ? syncFolder(backupFolder(set.home)) : renamed;
+    return renameFile(from, set.folder());
 }
 
-Result<> closeSet(const BackupSet &set)
+Result<> syncSets(const QList<BackupSet> &sets)
 {
-    const Result<> removed = removeFile(set.folder() + u"/open"_s);
-    return removed ? syncFolder(set.folder()) : removed;
+    QStringList folders;
+    for (const BackupSet &set : sets)
+        folders.append(set.folder());
+    return syncFileSystems(folders);
+}
+
+Result<> closeSets(const QList<BackupSet> &sets)
+{
+    for (const BackupSet &set : sets) {
+        if (const Result<> removed = removeFile(set.folder() + u"/open"_s); !removed)
+            return removed;
+    }
+    return syncSets(sets);
 }
 
 Result<> writeSetText(const BackupSet &set, const QString &name, const QByteArray &text)
 {
+    return writeFileLike(ownerModel(set.home), kPrivateMode, set.folder() + u'/' + name, text);
+}
+
+Result<> replaceSetText(const BackupSet &set, const QString &name, const QByteArray &text)
+{
     const QString path = set.folder() + u'/' + name;
-    const QString staged = path + u".tmp"_s;
-    if (const Result<> removed = removeFile(staged); !removed)
-        return removed;
-    const Result<> written = writeFileLike(ownerModel(set.home), kPrivateMode, staged, text);
-    return written ? renameFile(staged, path) : written;
+    const QString suffix = u".tmp"_s;
+    return removeFile(path + suffix)
+        .and_then([&] { return writeSetText(set, name + suffix, text); })
+        .and_then([&] { return syncSets({set}); })
+        .and_then([&] { return renameFile(path + suffix, path); });
 }
 
 Result<> writeSetLink(const BackupSet &set)

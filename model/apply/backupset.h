@@ -69,14 +69,21 @@ QString newSetName(const QStringList &homes);
 /// Gives the set its name, in one step. From then on whoever finds it open puts it back first.
 Result<> renameSet(BackupSet &set, const QString &name);
 
-/// Ends the run of a set: it counts as applied.
-Result<> closeSet(const BackupSet &set);
+/// Waits until the sets are on the disk as they are now.
+Result<> syncSets(const QList<BackupSet> &sets);
 
-/// Writes `name` into the folder of a set, readable to the owner of the home only, in one step.
+/// Ends the run of these sets, on the disk: they count as applied.
+Result<> closeSets(const QList<BackupSet> &sets);
+
+/// Writes `name` into the folder of a set that is being made, readable to the owner of the home
+/// only.
 Result<> writeSetText(const BackupSet &set, const QString &name, const QByteArray &text);
 
 /// The same of the set's link, if it has one.
 Result<> writeSetLink(const BackupSet &set);
+
+/// The same into a set that has its name: a crash leaves the old text or the new one.
+Result<> replaceSetText(const BackupSet &set, const QString &name, const QByteArray &text);
 
 /// The text of `list`. A path with a line break is an error.
 Result<QByteArray> savedFilesList(const QList<SavedFile> &files);

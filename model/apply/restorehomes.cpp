@@ -67,7 +67,7 @@ Result<> keepPresent(BackupSet &set)
             return renamed;
     }
     const Result<QByteArray> list = savedFilesList(set.files);
-    return list ? writeSetText(set, u"list"_s, *list) : tl::unexpected(list.error());
+    return list ? replaceSetText(set, u"list"_s, *list) : tl::unexpected(list.error());
 }
 
 /// Puts the files of all sets back; on failure something may be half done.
@@ -78,9 +78,8 @@ Result<> goBack(QList<BackupSet> &sets)
             return kept;
     }
     for (const BackupSet &set : std::as_const(sets)) {
-        const Result<> opened = writeSetText(set, u"open"_s, "back\n");
-        if (const Result<> synced = opened ? syncFolder(set.folder()) : opened; !synced)
-            return synced;
+        if (const Result<> opened = replaceSetText(set, u"open"_s, "back\n"); !opened)
+            return opened;
     }
     return switchFiles(sets, FileVersion::Saved);
 }
@@ -88,13 +87,7 @@ Result<> goBack(QList<BackupSet> &sets)
 /// Leaves the homes as they were before goBack() failed.
 Result<> stay(const QList<BackupSet> &sets)
 {
-    if (const Result<> turned = switchFiles(sets, FileVersion::Written); !turned)
-        return turned;
-    for (const BackupSet &set : sets) {
-        if (const Result<> closed = closeSet(set); !closed)
-            return closed;
-    }
-    return {};
+    return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
 }
 
 bool isInterrupted(const BackupSet &set)
@@ -120,7 +113,7 @@ Result<QList<RestoredHome>> restoreSets(QList<BackupSet> sets)
         restored.backup = set.folder();
         homes.append(restored);
     }
-    return homes;
+    return syncSets(sets).map([&homes] { return homes; });
 }
 
 /// The newest set of a home that stands; nothing where there is none.
@@ -254,7 +247,7 @@ Result<QStringList> recoverHomes(const QStringList &homes)
                 continue;
             if (!isComplete(set))
                 halfWritten.append(home);
-            else if (const Result<> closed = closeSet(set); !closed)
+            else if (const Result<> closed = closeSets({set}); !closed)
                 return tl::unexpected(closed.error());
         }
     }

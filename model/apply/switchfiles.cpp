@@ -7,7 +7,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QSet>
 
 namespace das {
 
@@ -32,16 +31,6 @@ QString stagedPath(const QString &target)
 tl::unexpected<Error> editedMeanwhile(const QString &path)
 {
     return fail(Text::tr("was edited after the changes were computed; review them again"), path);
-}
-
-Result<> syncFolders(const QSet<QString> &folders)
-{
-    for (const QString &folder : folders) {
-        const Result<> synced = QFileInfo(folder).isDir() ? syncFolder(folder) : Result<>();
-        if (!synced)
-            return synced;
-    }
-    return {};
 }
 
 /// Copies one file of the set beside its place, unless it is there already.
@@ -143,19 +132,23 @@ Result<> turnLink(const BackupSet &set, FileVersion version)
 
 Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
 {
-    if (const Result<> removed = removeStaged(sets); !removed)
-        return removed;
+    // Whoever finds a copy beside its place finds the set that tells of it.
+    if (const Result<> ready = syncSets(sets).and_then([&sets] { return removeStaged(sets); });
+        !ready)
+        return ready;
     QList<Move> moves;
-    QSet<QString> folders;
+    QStringList folders;
     for (const BackupSet &set : sets) {
+        folders.append(set.home); // those below it may go
         for (const SavedFile &file : set.files) {
             if (const Result<> staged = stage(set, file, version, moves); !staged)
                 return staged;
         }
     }
     for (const Move &move : std::as_const(moves))
-        folders.insert(QFileInfo(move.target).path());
-    if (const Result<> synced = syncFolders(folders); !synced)
+        folders.append(QFileInfo(move.target).path());
+    folders.removeDuplicates();
+    if (const Result<> synced = syncFileSystems(folders); !synced)
         return synced;
     for (const Move &move : std::as_const(moves)) {
         if (const Result<> placed = place(move); !placed)
@@ -167,7 +160,7 @@ Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
         if (const Result<> linked = turnLink(set, version); !linked)
             return linked;
     }
-    return syncFolders(folders);
+    return syncFileSystems(folders);
 }
 
 bool leadsInto(const QString &link, const QString &home)

@@ -7,7 +7,6 @@
 #include "support/text.h"
 
 #include <QDir>
-#include <QDirIterator>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -59,21 +58,11 @@ QStringList missingFolders(const BackupSet &set)
     return folders;
 }
 
-Result<> syncTree(const QString &folder)
-{
-    QDirIterator folders(folder, QDir::Dirs | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
-    while (folders.hasNext()) {
-        if (const Result<> synced = syncFolder(folders.next()); !synced)
-            return synced;
-    }
-    return syncFolder(folder);
-}
-
-/// Fills the set of a home; from then on it is whole on the disk.
 Result<> makeSet(BackupSet &set, qsizetype index, const QList<SetText> &texts, const FillSet &fill)
 {
     QDir(set.folder()).removeRecursively(); // of a run that was killed here
-    if (const Result<> filled = fill(set, index); !filled)
+    const Result<> made = makeFolders(set.folder(), set.home, kPrivateFolderMode);
+    if (const Result<> filled = made ? fill(set, index) : made; !filled)
         return filled;
     set.folders = missingFolders(set);
     const Result<QByteArray> list = savedFilesList(set.files);
@@ -86,8 +75,7 @@ Result<> makeSet(BackupSet &set, qsizetype index, const QList<SetText> &texts, c
         if (const Result<> written = writeSetText(set, name, bytes); !written)
             return written;
     }
-    const Result<> linked = writeSetLink(set);
-    return linked ? syncTree(set.folder()) : linked;
+    return writeSetLink(set);
 }
 
 /// Does the work on homes that are locked; on failure something may be half done.
@@ -98,19 +86,15 @@ Result<> write(QList<BackupSet> &sets, const QStringList &homes, const QList<Set
         if (const Result<> made = makeSet(sets[i], i, texts, fill); !made)
             return made;
     }
+    if (const Result<> whole = syncSets(sets); !whole)
+        return whole;
     const QString name = newSetName(homes);
     for (BackupSet &set : sets) {
         if (const Result<> named = renameSet(set, name); !named)
             return named;
     }
-    if (const Result<> turned = switchFiles(sets, FileVersion::Written); !turned)
-        return turned;
     // One closed set says for all homes of the run that every file is in its place.
-    for (const BackupSet &set : std::as_const(sets)) {
-        if (const Result<> closed = closeSet(set); !closed)
-            return closed;
-    }
-    return {};
+    return switchFiles(sets, FileVersion::Written).and_then([&sets] { return closeSets(sets); });
 }
 
 /// Puts back what a failed run did; adds to its error what could not be put back.

@@ -4,6 +4,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QSet>
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -18,6 +19,7 @@
 #include <cstring>
 #include <memory>
 #include <string>
+#include <utility>
 
 namespace das {
 
@@ -37,6 +39,8 @@ public:
     Q_DISABLE_COPY_MOVE(Descriptor)
 
     operator int() const { return m_number; }
+    /// A file system of the network says only now that it had no room.
+    bool close() { return ::close(std::exchange(m_number, -1)) == 0; }
 
 private:
     int m_number;
@@ -109,7 +113,7 @@ Result<> writeAll(int file, const QString &path, const QByteArray &bytes)
 Result<> fill(const Descriptor &from, const struct stat &model, mode_t mode, const QString &to,
               const QByteArray &bytes, bool withTimes)
 {
-    const Descriptor file(
+    Descriptor file(
         ::open(native(to).c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600));
     if (file < 0)
         return systemFailure(writeFailure(), to, errno);
@@ -120,7 +124,7 @@ Result<> fill(const Descriptor &from, const struct stat &model, mode_t mode, con
     copyAttributes(from, file, mode);
     const std::array times{model.st_atim, model.st_mtim};
     if (::fchmod(file, mode & kModeBits) != 0 ||
-        (withTimes && ::futimens(file, times.data()) != 0) || ::fsync(file) != 0)
+        (withTimes && ::futimens(file, times.data()) != 0) || !file.close())
         return systemFailure(writeFailure(), to, errno);
     return {};
 }
@@ -201,7 +205,7 @@ Result<> makeFolders(const QString &folder, const QString &root, int mode)
         return owned;
     if (::fchmod(made, mode_t(mode)) != 0)
         return systemFailure(writeFailure(), folder, errno);
-    return syncFolder(parent);
+    return {};
 }
 
 Result<> renameFile(const QString &from, const QString &to)
@@ -218,11 +222,18 @@ Result<> removeFile(const QString &path)
     return {};
 }
 
-Result<> syncFolder(const QString &folder)
+Result<> syncFileSystems(const QStringList &folders)
 {
-    const Descriptor opened(::open(native(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (opened < 0 || ::fsync(opened) != 0)
-        return systemFailure(writeFailure(), folder, errno);
+    QSet<dev_t> synced;
+    for (const QString &folder : folders) {
+        struct stat status {};
+        if (::stat(native(folder).c_str(), &status) != 0 || synced.contains(status.st_dev))
+            continue;
+        synced.insert(status.st_dev);
+        const Descriptor opened(::open(native(folder).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+        if (opened < 0 || ::syncfs(opened) != 0)
+            return systemFailure(writeFailure(), folder, errno);
+    }
     return {};
 }
 

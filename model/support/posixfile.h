@@ -4,6 +4,7 @@
 
 #include <QByteArray>
 #include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -11,9 +12,8 @@
 
 namespace das {
 
-/// Files with all that rename() needs to be safe: bytes on the disk before a name points at them,
-/// and owner, mode, access lists and times as they were. Errors name the file and the reason of
-/// the system.
+/// Files with owner, mode, access lists and times as they were. Nothing is on the disk before
+/// syncFileSystems(). Errors name the file and the reason of the system.
 
 /// The failure of a system call on `path`; `what` says what was tried: "cannot be written".
 tl::unexpected<Error> systemFailure(const QString &what, const QString &path, int error);
@@ -43,8 +43,9 @@ Result<> renameFile(const QString &from, const QString &to);
 /// Removes a file; it may be missing.
 Result<> removeFile(const QString &path);
 
-/// Puts the names of a folder on the disk.
-Result<> syncFolder(const QString &folder);
+/// Waits until all that was written to the file systems of these folders is on the disk, as
+/// `sync -f` does in the scripts. A folder that is not there has none.
+Result<> syncFileSystems(const QStringList &folders);
 
 /// Holds a folder for one at a time, until it goes or its process ends, however that ends.
 class FolderLock {

@@ -179,6 +179,15 @@ private slots:
         QVERIFY(isOld());
     }
 
+    void bytes_are_on_the_disk_before_their_name_and_all_is_in_the_end()
+    {
+        test::setFaultPoint(PointFault::None, 0);
+        QVERIFY_OK(applyToHomes(changes(), {}));
+        QCOMPARE(test::renamesAtRisk(), 0);
+        QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
+        QCOMPARE(test::renamesAtRisk(), 0);
+    }
+
     void a_failure_at_any_call_puts_all_back_data()
     {
         QTest::addColumn<int>("fault");

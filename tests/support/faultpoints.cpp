@@ -14,6 +14,9 @@ namespace {
 das::test::PointFault theFault = das::test::PointFault::None;
 int thePoint = 0;
 int theCalls = 0;
+bool isUnsynced = false; ///< a file was written
+bool isRenamed = false;
+int theEarlyRenames = 0;
 
 enum class Needs { Room, Nothing };
 
@@ -54,12 +57,18 @@ void setFaultPoint(PointFault fault, int point)
 {
     theFault = fault;
     thePoint = point;
-    theCalls = 0;
+    theCalls = theEarlyRenames = 0;
+    isUnsynced = isRenamed = false;
 }
 
 int callsMade()
 {
     return theCalls;
+}
+
+int renamesAtRisk()
+{
+    return theEarlyRenames + int(isRenamed);
 }
 
 } // namespace das::test
@@ -69,6 +78,7 @@ extern "C" {
 ssize_t write(int file, const void *bytes, size_t size)
 {
     static const auto real = next("write", &write);
+    isUnsynced = isUnsynced || file > STDERR_FILENO;
     // What the test itself prints is no change of a file system.
     return file <= STDERR_FILENO || mayPass(Needs::Room) ? real(file, bytes, size) : -1;
 }
@@ -76,6 +86,8 @@ ssize_t write(int file, const void *bytes, size_t size)
 int rename(const char *from, const char *to) noexcept
 {
     static const auto real = next("rename", &rename);
+    theEarlyRenames += int(isUnsynced);
+    isRenamed = true;
     return mayPass(Needs::Nothing) ? real(from, to) : -1;
 }
 
@@ -97,9 +109,10 @@ int mkdir(const char *path, mode_t mode) noexcept
     return mayPass(Needs::Room) ? real(path, mode) : -1;
 }
 
-int fsync(int file)
+int syncfs(int file) noexcept
 {
-    static const auto real = next("fsync", &fsync);
+    static const auto real = next("syncfs", &syncfs);
+    isUnsynced = isRenamed = false;
     return mayPass(Needs::Nothing) ? real(file) : -1;
 }
 

@@ -15,5 +15,8 @@ enum class PointFault {
 void setFaultPoint(PointFault fault, int point);
 /// How many calls there were since.
 int callsMade();
+/// How many of them a loss of power could spoil: renames before the bytes were on the disk, and the
+/// last one if it is not there yet.
+int renamesAtRisk();
 
 } // namespace das::test
