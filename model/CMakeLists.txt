@@ -1,6 +1,7 @@
 find_package(pugixml REQUIRED)
 find_package(RapidJSON REQUIRED)
 find_package(yaml-cpp REQUIRED)
+pkg_check_modules(LIBGCRYPT REQUIRED IMPORTED_TARGET libgcrypt)
 
 set(sources
     support/fileio.cpp
@@ -10,6 +11,7 @@ set(sources
     support/posixfile.cpp
     support/process.cpp
     support/result.cpp
+    support/sha256.cpp
     support/shellquote.cpp
     plan/clusterplan.cpp
     plan/databases.cpp
@@ -200,7 +202,7 @@ set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 target_compile_options(das_verify PRIVATE $<$<CONFIG:Release>:-O2>)
 set_target_properties(das_verify PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
-target_link_libraries(das_support PRIVATE das_translations)
+target_link_libraries(das_support PRIVATE das_translations PkgConfig::LIBGCRYPT)
 target_link_libraries(das_profile PRIVATE das_resources)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)

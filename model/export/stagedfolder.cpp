@@ -2,9 +2,9 @@
 
 #include "support/fileio.h"
 #include "support/posixfile.h"
+#include "support/sha256.h"
 #include "support/text.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonArray>
@@ -33,7 +33,7 @@ QByteArray recordedName(const QString &name)
 
 QByteArray recordLine(const QString &name, const QByteArray &bytes)
 {
-    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex() + recordedName(name);
+    return sha256Of(bytes).toLatin1() + recordedName(name);
 }
 
 QJsonObject ownerOf(const ClusterWork &work)

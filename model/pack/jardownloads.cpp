@@ -2,9 +2,9 @@
 
 #include "plan/databaseservers.h"
 #include "support/fileio.h"
+#include "support/sha256.h"
 #include "support/text.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QProcess>
 #include <QStandardPaths>
@@ -19,9 +19,7 @@ namespace {
 Result<QByteArray> verifiedBytes(const JarSource &jar, const QString &path)
 {
     Result<QByteArray> bytes = readRegularFile(path);
-    if (bytes &&
-        QLatin1StringView(QCryptographicHash::hash(*bytes, QCryptographicHash::Sha256).toHex()) !=
-            jar.sha256)
+    if (bytes && sha256Of(*bytes) != jar.sha256)
         return fail(Text::tr("The download has a wrong checksum"), jar.name);
     return bytes;
 }
