@@ -57,6 +57,7 @@ set(sources
     pack/jars.cpp
     pack/packpath.cpp
     pack/packproduct.cpp
+    pack/packreads.cpp
     pack/packsource.cpp
     pack/keystore.cpp
     pack/packsurvey.cpp

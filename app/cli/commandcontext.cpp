@@ -1,5 +1,6 @@
 #include "cli/commandcontext.h"
 
+#include "pack/packreads.h"
 #include "plan/planjson.h"
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
@@ -174,6 +175,8 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Loa
 {
     const QString source = loaded.resolved(loaded.plan.source);
     PackSurveys packs;
+    PackReads reads;
+    PackSurvey survey;
     for (const auto &[node, path] : starts) {
         const bool isSource = path == source && path != node.files();
         if (isSource ? packs.source.has_value() : packs.homes.contains(path))
@@ -181,10 +184,14 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Loa
         const std::unique_ptr<PackSource> pack = openPackOf(loaded, path, context);
         if (!pack)
             return std::nullopt;
-        if (isSource)
-            packs.source = surveyPack(*pack, *loaded.profile);
+        if (reads.turnTo(*pack))
+            survey.isRunning = runningServer(*pack, *loaded.profile) != 0;
         else
-            packs.homes.insert(path, surveyPack(*pack, *loaded.profile));
+            survey = surveyPack(reads, *loaded.profile);
+        if (isSource)
+            packs.source = survey;
+        else
+            packs.homes.insert(path, survey);
     }
     return packs;
 }

@@ -1,7 +1,6 @@
 #include "apply/homechanges.h"
 
 #include "apply/writtenfiles.h"
-#include "change/computechanges.h"
 
 #include <QFileInfo>
 
@@ -76,9 +75,7 @@ bool hasSameLines(const FileChange &change)
 
 } // namespace
 
-Result<NodeChanges> changesOfHome(const ProductProfile &profile, const ClusterPlan &plan,
-                                  const NodePlan &node, const Secrets &secrets,
-                                  const PackSource &home)
+Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const PackSource &home)
 {
     Result<QList<WrittenFile>> written = writtenFiles(node.home);
     if (!written)
@@ -86,16 +83,18 @@ Result<NodeChanges> changesOfHome(const ProductProfile &profile, const ClusterPl
     written->removeIf([](const WrittenFile &file) {
         return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s));
     });
-    Result<NodeChanges> changes =
-        computeChanges(profile, plan, node, secrets, StockView(home, *written));
+    const StockView stock(home, *written);
+    plan.turnTo(stock);
+    Result<NodeChanges> changes = plan.of(node);
     if (!changes)
         return changes;
     rebase(*changes, *written);
-    if (changes->files.isEmpty() || written->isEmpty())
+    if (written->isEmpty() || std::ranges::none_of(changes->files, hasSameLines))
         return changes;
     // Members in another order are the same members: nothing asks for a change of what is there. A
     // plan that cannot go over what an earlier one left needs all changes.
-    const Result<NodeChanges> asked = computeChanges(profile, plan, node, secrets, home);
+    plan.turnTo(home);
+    const Result<NodeChanges> asked = plan.of(node);
     if (!asked)
         return changes;
     changes->files.removeIf([&asked](const FileChange &change) {

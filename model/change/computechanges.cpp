@@ -157,12 +157,21 @@ void checkSecretsStay(NodeChanges &changes)
 } // namespace
 
 PackChanges::PackChanges(const ProductProfile &profile, const ClusterPlan &plan,
-                         const Secrets &secrets, const PackSource &pack)
+                         const Secrets &secrets)
     : m_profile(profile),
       m_plan(plan),
-      m_secrets(secrets),
-      m_pack(pack)
+      m_secrets(secrets)
 {
+}
+
+void PackChanges::turnTo(const PackSource &pack)
+{
+    if (m_pack.turnTo(pack))
+        return;
+    m_facts.reset();
+    m_names.reset();
+    m_files.clear();
+    m_copies.reset();
 }
 
 Result<NodeChanges> PackChanges::of(const NodePlan &node)
@@ -183,7 +192,7 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
     const QList<StartFlag> flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
-    if (const auto *snapshot = dynamic_cast<const Snapshot *>(&m_pack)) {
+    if (const auto *snapshot = dynamic_cast<const Snapshot *>(&m_pack.pack())) {
         changes.unchanged.emplace();
         if (snapshot->home.isEmpty()) // of a pack, for review: nobody fills in its passwords
             changes.objection =
@@ -197,7 +206,8 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
         if (!source.elsewhere.isEmpty())
             changes.notes.append(
                 Text::tr("The datasource %1 is defined in %2, which is not changed")
-                    .arg(source.name, source.elsewhere));
+                    .arg(source.name, m_pack.describe(m_profile.configuration + u"/datasources/"_s +
+                                                      source.elsewhere)));
     }
     if (!m_copies) {
         Result<QList<FileChange>> copies = copiedFiles(m_profile, facts, m_pack);
@@ -230,8 +240,11 @@ Result<> PackChanges::changeFile(const FileEdits &file, const QList<StartFlag> &
     }
     node.flagsInLauncher = node.flagsInLauncher || hasStartFlags;
     const Result<EditedBytes> edited = present.edited->with(file.ops);
-    if (!edited)
-        return tl::unexpected(edited.error());
+    if (!edited) {
+        Error error = edited.error();
+        error.file = m_pack.describe(file.path); // not that of the pack that it was read from first
+        return tl::unexpected(error);
+    }
     if (edited->bytes != present.stock.bytes)
         node.files.append({file.path, present.stock.bytes, edited->bytes,
                            modeAfter(file, present.stock.mode), false, false, edited->changes});
@@ -272,7 +285,9 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack)
 {
-    return PackChanges(profile, plan, secrets, pack).of(node);
+    PackChanges changes(profile, plan, secrets);
+    changes.turnTo(pack);
+    return changes.of(node);
 }
 
 QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan)

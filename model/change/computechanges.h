@@ -2,7 +2,7 @@
 
 #include "change/fileediting.h"
 #include "change/nodechanges.h"
-#include "pack/packsource.h"
+#include "pack/packreads.h"
 #include "plan/secrets.h"
 #include "profile/facts.h"
 #include "support/result.h"
@@ -16,13 +16,15 @@ namespace das {
 struct FileEdits;
 struct StartFlag;
 
-/// What the nodes of a plan make of one pack. Work that a node shares with the one before it is
-/// done once, so ask one object for all of them, on one thread. It refers to what it is made from.
+/// What the nodes of a plan make of their packs. Work that a node shares with the one before it is
+/// done once, so ask one object for all of them, on one thread. It refers to what it is given.
 class PackChanges {
 public:
-    PackChanges(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
-                const PackSource &pack);
+    PackChanges(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets);
     Q_DISABLE_COPY_MOVE(PackChanges)
+
+    /// The pack of the nodes that are asked for from now on.
+    void turnTo(const PackSource &pack);
 
     /// Applies the profile's edits for `node`. Only files that change are in the result. Errors
     /// name the file, the place and the reason; a password that the file cannot carry is one.
@@ -41,7 +43,7 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
-    const PackSource &m_pack;
+    PackReads m_pack;
     std::optional<HomeNames> m_names; ///< of the pack
     std::optional<FactsOfNodes> m_facts;
     QMap<QString, KnownFile> m_files;

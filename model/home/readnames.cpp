@@ -41,7 +41,7 @@ void takeSources(const HomeFiles &files, const HomeValues &values, const QList<D
             source->fileName != (isOwn ? "master-datasources.xml"_L1 : shared->file);
         names.sources.insert(isOwn ? u"local"_s : QString(shared->key),
                              {source->name, source->jndiName, source->url.text,
-                              isElsewhere ? source->place.file : QString(), source->user.text});
+                              isElsewhere ? source->fileName : QString(), source->user.text});
         if (isOwn)
             own = source;
     }

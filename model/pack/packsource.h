@@ -14,6 +14,8 @@ namespace das {
 struct PackFile {
     QByteArray bytes;
     int mode = 0644; ///< Unix permission bits
+
+    bool operator==(const PackFile &) const = default;
 };
 
 /// A pack or a home to read from. Paths are relative to the pack's root, with "/".

@@ -14,7 +14,7 @@ struct SourceName {
     QString name;           ///< what analytics-config.xml calls it by
     QString jndiName;       ///< what registry.xml, user-mgt.xml and metrics.xml call it by
     QString url = {};       ///< as it stands there; empty in a stock pack
-    QString elsewhere = {}; ///< the file that it stands in, where that is none that is edited
+    QString elsewhere = {}; ///< the name of its file, where that is none that is edited
     QString user = {};      ///< who opens it there
 };
 

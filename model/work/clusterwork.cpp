@@ -10,30 +10,47 @@
 
 namespace das {
 
+WorkChanges::WorkChanges(const ClusterWork &work)
+    : m_work(work),
+      m_changes(*work.profile, work.plan, work.secrets)
+{
+}
+
 Result<NodeChanges> WorkChanges::of(const NodeStart &start)
 {
-    if (start.path == start.node.home && !start.node.snapshot.isEmpty()) {
+    Result<NodeChanges> changes =
+        start.path == start.node.home ? ofHome(start.node) : ofPack(start);
+    if (changes && !changes->objection.isEmpty() && !m_work.isPreview)
+        return fail(changes->objection);
+    return changes;
+}
+
+Result<NodeChanges> WorkChanges::ofHome(const NodePlan &node)
+{
+    if (!node.snapshot.isEmpty()) {
         // This computer may have a folder of the same name.
-        const Result<Snapshot> snapshot = openSnapshot(start.node.snapshot);
+        const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
         if (snapshot && snapshot->host != QSysInfo::machineHostName())
             return fail(Text::tr("%1 is on another host, %2; deploy over SSH, or create bundles")
-                            .arg(start.node.id, snapshot->host));
+                            .arg(node.id, snapshot->host));
     }
+    m_pack.reset();
+    return openPackOf(*m_work.profile, node.home).and_then([&](const auto &home) {
+        return changesOfHome(m_changes, node, *home);
+    });
+}
+
+Result<NodeChanges> WorkChanges::ofPack(const NodeStart &start)
+{
     if (!m_pack || m_path != start.path) {
         Result<std::unique_ptr<PackSource>> pack = openPackOf(*m_work.profile, start.path);
         if (!pack)
             return tl::unexpected(pack.error());
         m_path = start.path;
         m_pack = std::move(*pack);
-        m_changes.emplace(*m_work.profile, m_work.plan, m_work.secrets, *m_pack);
+        m_changes.turnTo(*m_pack);
     }
-    Result<NodeChanges> changes =
-        start.path == start.node.home
-            ? changesOfHome(*m_work.profile, m_work.plan, start.node, m_work.secrets, *m_pack)
-            : m_changes->of(start.node);
-    if (changes && !changes->objection.isEmpty() && !m_work.isPreview)
-        return fail(changes->objection);
-    return changes;
+    return m_changes.of(start.node);
 }
 
 Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile)

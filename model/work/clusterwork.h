@@ -44,16 +44,19 @@ QList<NodeStart> startsAsTheyAre(const ClusterWork &work);
 /// Computes what one node after the other becomes, on one thread. It refers to the work.
 class WorkChanges {
 public:
-    explicit WorkChanges(const ClusterWork &work) : m_work(work) {}
+    explicit WorkChanges(const ClusterWork &work);
 
     /// Fails as openPackOf() and PackChanges::of() do.
     Result<NodeChanges> of(const NodeStart &start);
 
 private:
+    Result<NodeChanges> ofHome(const NodePlan &node);
+    Result<NodeChanges> ofPack(const NodeStart &start);
+
     const ClusterWork &m_work;
-    QString m_path;
-    std::unique_ptr<PackSource> m_pack;
-    std::optional<PackChanges> m_changes; ///< of that pack
+    PackChanges m_changes;
+    std::unique_ptr<PackSource> m_pack; ///< that m_changes is turned to; null after a home
+    QString m_path;                     ///< of that pack
 };
 
 /// What is to be done with the changes of the node of that number. It runs beside others; what it

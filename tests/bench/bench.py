@@ -138,8 +138,9 @@ class Bench:
                 shutil.copytree(self.path(self.sample["source"]), self.path(f"homes/n{number}"))
             return plan
 
-        self.row("apply, 70 homes", **self.each(lambda program: self.cost(program, "apply", homes(70), "--yes")),
-                 bundle=lambda: self.cost(self.programs[0], "bundle", self.cluster(70), "--out", self.path("out")))
+        for count in 700, 70:
+            self.row(f"apply, {count} homes", lambda: self.cost(self.programs[0], "apply", homes(count), "--yes"),
+                     bundle=lambda: self.cost(self.programs[0], "bundle", self.cluster(count), "--out", self.path("out")))
         homes = [self.path(f"homes/n{number}") for number in range(70)]
         self.row("import, 70 homes", **self.verb("import", *homes, "--out", self.path("found.dasplan")))
 

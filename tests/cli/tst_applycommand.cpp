@@ -163,6 +163,23 @@ private slots:
         }
     }
 
+    void a_home_that_differs_from_those_around_it_is_its_own_base()
+    {
+        const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
+        const QString edited = home(u"indexer2"_s) + axis2;
+        QVERIFY_OK(writeFile(edited, readFile(edited).value() + "<!-- by hand -->", kPublicFile));
+        // No file differs here, only what a folder holds.
+        const QString sources = home(u"analyzer2"_s) + u"/repository/conf/datasources/"_s;
+        QVERIFY(
+            QFile::copy(sources + u"master-datasources.xml"_s, sources + u"old-datasources.xml"_s));
+        const CliRun run = apply();
+        QCOMPARE(run.exitCode, int(ExitDone));
+        QCOMPARE(run.err.count("old-datasources.xml"), 1);
+        for (const NodePlan &node : std::as_const(m_plan.nodes))
+            QCOMPARE(readFile(node.home + axis2).value().contains("by hand"),
+                     node.id == u"indexer2"_s);
+    }
+
     void secure_vault_can_be_switched_off_again()
     {
         const QByteArray without = readFile(planFile()).value();
