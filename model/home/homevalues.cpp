@@ -11,9 +11,11 @@ namespace das {
 
 namespace {
 
-HomeValue own(const HomeFiles &files, const HomeValues & /*values*/)
+HomeValue own(const HomeFiles &files, const HomeValues &values)
 {
-    return ownRegistry(files);
+    const HomeValue configuration = values.value(u"registry.own"_s);
+    const HomeValue source = dataSourceOf(files, configuration.text);
+    return source.isThere ? source : configuration;
 }
 
 HomeValue userStore(const HomeFiles & /*files*/, const HomeValues &values)
@@ -31,21 +33,18 @@ HomeValue mountedConfig(const HomeFiles &files, const HomeValues & /*values*/)
     return mountedConfigRegistry(files);
 }
 
-HomeValue metrics(const HomeFiles &files, const HomeValues & /*values*/)
+HomeValue metrics(const HomeFiles & /*files*/, const HomeValues &values)
 {
-    HomeValue source = files.value(u"metrics.xml"_s, u"/Metrics/Reporting/JDBC/DataSourceName"_s);
+    HomeValue source = values.value(u"metrics.dataSource"_s);
     if (!source.isThere)
         source.text = u"jdbc/WSO2MetricsDB"_s;
     source.isThere = true;
     return source;
 }
 
-HomeValue processedData(const HomeFiles &files, const HomeValues & /*values*/)
+HomeValue processedData(const HomeFiles & /*files*/, const HomeValues &values)
 {
-    return files.value(u"analytics/analytics-config.xml"_s,
-                       u"/analytics-dataservice-configuration/"
-                       "analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/"
-                       "property[@name='datasource']"_s);
+    return values.value(u"store.processed.dataSource"_s);
 }
 
 /// Nothing where the events are in HBase.
@@ -160,12 +159,9 @@ HomeValue eventProcessorMode(const HomeFiles &files)
     return none;
 }
 
-bool isHaWorkerHome(const HomeFiles &files)
+bool isHaWorkerHome(const HomeFiles &files, const HomeValues &values)
 {
-    const QString worker =
-        u"/eventProcessorConfiguration/mode[@name='HA']/nodeType/worker/@enable"_s;
-    return isHa(eventProcessorMode(files).text) &&
-           files.value(u"event-processor.xml"_s, worker).text != "false"_L1;
+    return isHa(eventProcessorMode(files).text) && values.value(u"ha.worker"_s).text != "false"_L1;
 }
 
 QStringList modesBeforeHa(const HomeFiles &files)

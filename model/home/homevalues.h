@@ -25,7 +25,7 @@ bool hasAddressOfStart(const HomeValues &values);
 
 /// Whether the node runs the event processor in HA mode as a worker (facts: event processing,
 /// modes).
-bool isHaWorkerHome(const HomeFiles &files);
+bool isHaWorkerHome(const HomeFiles &files, const HomeValues &values);
 /// Modes of the event processor that are enabled in front of HA: the first one counts.
 QStringList modesBeforeHa(const HomeFiles &files);
 

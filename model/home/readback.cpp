@@ -28,6 +28,10 @@ HomeValues readBack(const HomeFiles &files, const ProductProfile &profile, const
             known.insert(edit.op.id, value);
         }
     }
+    for (const auto &[id, place] : profile.reads.asKeyValueRange()) {
+        if (!place.secret && !known.contains(id))
+            known.insert(id, files.value(place.file, place.at));
+    }
     return known;
 }
 

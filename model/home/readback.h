@@ -7,8 +7,8 @@
 
 namespace das {
 
-/// What stands in a home where the edits of a profile write, by their ids. Where nothing stands,
-/// `text` is what the product takes then.
+/// What stands in a home where a profile writes or reads, by the ids of those places. Where nothing
+/// stands, `text` is what the product takes then.
 using HomeValues = QMap<QString, HomeValue>;
 
 /// Follows the edits backwards. Passwords are not read. `known`: what was read with other names, of

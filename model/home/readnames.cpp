@@ -111,7 +111,7 @@ HomeNames namesOf(const HomeFiles &files, const HomeValues &values, const Produc
     const HomeValue count = values.value(u"tasks.serverCount"_s);
     names.taskServerCount = count.isThere ? count.text.trimmed().toInt() : -1;
     names.hasAddressOfStart = hasAddressOfStart(values);
-    names.isInHa = isClustered(values) && isHaWorkerHome(files);
+    names.isInHa = isClustered(values) && isHaWorkerHome(files, values);
     names.hasLocalSpark =
         isClustered(values) && values.value(u"spark.master"_s).text.trimmed() == "local"_L1;
     return names;

@@ -6,17 +6,6 @@ namespace das {
 
 namespace {
 
-/// The JNDI name behind a dbConfig.
-HomeValue dataSourceOf(const HomeXml &xml, const QString &configuration)
-{
-    for (const int config : xml.find(u"/wso2registry/dbConfig")) {
-        const XmlAttribute *name = xml.index.element(config).attribute(u"name"_s);
-        if (name != nullptr && name->value == configuration)
-            return xml.child(config, "dataSource"_L1);
-    }
-    return {};
-}
-
 RegistryMount mountAt(const HomeXml &xml, int element)
 {
     const XmlAttribute *path = xml.index.element(element).attribute(u"path"_s);
@@ -32,7 +21,6 @@ RegistryMount mountAt(const HomeXml &xml, int element)
             continue;
         mount.cacheId = xml.child(remote, "cacheId"_L1);
         mount.configuration = xml.child(remote, "dbConfig"_L1);
-        mount.dataSource = dataSourceOf(xml, mount.configuration.text);
         break;
     }
     return mount;
@@ -46,17 +34,23 @@ QList<RegistryMount> mountsOf(const HomeFiles &files)
     const HomeXml *xml = files.xml(u"registry.xml"_s);
     if (xml == nullptr)
         return mounts;
-    for (const int element : xml->find(u"/wso2registry/mount"))
-        mounts.append(mountAt(*xml, element));
+    for (const int element : xml->find(u"/wso2registry/mount")) {
+        RegistryMount &mount = mounts.emplaceBack(mountAt(*xml, element));
+        if (mount.configuration.isThere)
+            mount.dataSource = dataSourceOf(files, mount.configuration.text);
+    }
     return mounts;
 }
 
-HomeValue ownRegistry(const HomeFiles &files)
+HomeValue dataSourceOf(const HomeFiles &files, const QString &configuration)
 {
-    const HomeValue current = files.value(u"registry.xml"_s, u"/wso2registry/currentDBConfig"_s);
     const HomeXml *xml = files.xml(u"registry.xml"_s);
-    const HomeValue source = xml == nullptr ? HomeValue() : dataSourceOf(*xml, current.text);
-    return source.isThere ? source : current;
+    for (const int config : xml == nullptr ? QList<int>() : xml->find(u"/wso2registry/dbConfig")) {
+        const XmlAttribute *name = xml->index.element(config).attribute(u"name"_s);
+        if (name != nullptr && name->value == configuration)
+            return xml->child(config, "dataSource"_L1);
+    }
+    return {};
 }
 
 RegistryMount mountOf(const HomeFiles &files, const QString &path)

@@ -18,8 +18,8 @@ struct RegistryMount {
 };
 QList<RegistryMount> mountsOf(const HomeFiles &files);
 
-/// The datasource of the registry that the node keeps to itself.
-HomeValue ownRegistry(const HomeFiles &files);
+/// The JNDI name behind the dbConfig of that name.
+HomeValue dataSourceOf(const HomeFiles &files, const QString &configuration);
 /// The mount at that path; nothing in it is there if there is none.
 RegistryMount mountOf(const HomeFiles &files, const QString &path);
 /// The datasource behind /_system/governance, else that of the first mount that has one.

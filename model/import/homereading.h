@@ -116,8 +116,6 @@ void readDatabases(const HomeFiles &files, qsizetype node, ClusterPlan &plan, Im
 /// Notes what the home mounts of the shared registry. A mount that is missing, or that leads to no
 /// datasource, is an issue.
 void readMounts(const HomeFiles &files, qsizetype node, ImportNotes &notes);
-/// Notes what plans do not speak of and is not as in a stock pack.
-void readLeft(const HomeFiles &files, qsizetype node, ImportNotes &notes);
 /// What the product does not read as it was meant: files that are missing, values that stand twice.
 void checkFiles(const HomeFiles &files, qsizetype node, ImportNotes &notes);
 /// Makes what most homes say the plan, and an issue of each that says something else. Of equally

@@ -16,37 +16,35 @@ namespace {
 
 /// A setting that plans do not speak of, and what a stock pack has there.
 struct UnmanagedSetting {
-    const char *name; ///< to be translated
-    QLatin1StringView file;
-    QLatin1StringView at;
+    const char *name;        ///< to be translated
+    QLatin1StringView place; ///< its id in the profile
     QLatin1StringView usual;
 };
 constexpr std::array kLeft{
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the membership scheme"), "axis2/axis2.xml"_L1,
-                     "/axisconfig/clustering/parameter[@name='membershipScheme']"_L1, "wka"_L1},
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the user store"), "user-mgt.xml"_L1,
-                     "/UserManager/Realm/UserStoreManager/@class"_L1,
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the membership scheme"), "clustering.scheme"_L1,
+                     "wka"_L1},
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the user store"), "users.store"_L1,
                      "org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager"_L1},
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the administrator"), "user-mgt.xml"_L1,
-                     "/UserManager/Realm/Configuration/AdminUser/UserName"_L1, "admin"_L1},
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the keystore"), "carbon.xml"_L1,
-                     "/Server/Security/KeyStore/Location"_L1,
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the administrator"), "admin.name"_L1, "admin"_L1},
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the keystore"), "keystore.location"_L1,
                      "${carbon.home}/repository/resources/security/wso2carbon.jks"_L1},
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the truststore"), "carbon.xml"_L1,
-                     "/Server/Security/TrustStore/Location"_L1,
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the truststore"), "truststore.location"_L1,
                      "${carbon.home}/repository/resources/security/client-truststore.jks"_L1},
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the port of the load balancer"),
-                     "tomcat/catalina-server.xml"_L1, "/Server/Service/Connector/@proxyPort"_L1,
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the port of the load balancer"), "proxy.port"_L1,
                      ""_L1},
-    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the mail server"), "output-event-adapters.xml"_L1,
-                     "/outputEventAdaptersConfig/adapterConfig[@type='email']/"
-                     "property[@key='mail.smtp.host']"_L1,
+    UnmanagedSetting{QT_TRANSLATE_NOOP("das", "the mail server"), "mail.host"_L1,
                      "smtp.gmail.com"_L1},
 };
 
-QString leftKey(const UnmanagedSetting &row)
+QList<Observation> unusualValues(const UnmanagedSetting &row, const ImportNotes &notes)
 {
-    return u"left/"_s + row.at;
+    QList<Observation> seen;
+    for (const qsizetype node : notes.configured()) {
+        const HomeValue value = notes.homes[node].at(row.place);
+        if (value.isThere && !value.text.isEmpty() && value.text != row.usual)
+            seen.append({node, value, {}});
+    }
+    return seen;
 }
 
 /// A row for each value that homes have there.
@@ -77,15 +75,6 @@ HomeSetting settingOf(const QString &name, const QList<Observation> &observation
     return {name, value.text, where, QFileInfo(value.place.file).fileName(), isPlanned};
 }
 
-void readLeft(const HomeFiles &files, qsizetype node, ImportNotes &notes)
-{
-    for (const UnmanagedSetting &row : kLeft) {
-        const HomeValue value = files.value(row.file, row.at);
-        if (!value.text.isEmpty() && value.text != row.usual)
-            notes.see(node, leftKey(row), value);
-    }
-}
-
 void findSettings(ImportNotes &notes)
 {
     const QString storeKind = majorityOf(notes.observations.value(u"eventStore/kind"_s));
@@ -101,7 +90,7 @@ void findSettings(ImportNotes &notes)
         }
     }
     for (const UnmanagedSetting &row : kLeft)
-        addLeft(Text::tr(row.name), notes.observations.value(leftKey(row)), notes);
+        addLeft(Text::tr(row.name), unusualValues(row, notes), notes);
     QMap<QString, QList<Observation>> pools;
     for (const qsizetype node : notes.configured()) {
         for (const DataSource &source : notes.homes[node].sources) {

@@ -69,7 +69,7 @@ void keepValues(const HomeFiles &files, const ProductProfile &profile, HomeReadi
     home.sources = dataSourcesOf(files);
     home.members = membersOf(files);
     home.mode = eventProcessorMode(files);
-    home.isHaWorker = isHaWorkerHome(files);
+    home.isHaWorker = isHaWorkerHome(files, home.values);
     home.launcherRoles = rolesByLauncher(files);
     for (const QString &key : {u"carbon.das.symbolic.link"_s, u"carbon.spark.master.count"_s}) {
         if (const HomeValue glued = files.gluedProperty(key); glued.isThere)
@@ -97,7 +97,6 @@ Result<> readHome(const PackSource &pack, HomeReading &home, ClusterPlan &plan, 
     const qsizetype node = plan.nodes.size() - 1;
     readDatabases(*files, node, plan, notes);
     readMounts(*files, node, notes);
-    readLeft(*files, node, notes);
     checkFiles(*files, node, notes);
     return {};
 }
@@ -176,10 +175,8 @@ bool hasStaticQuorum(const OpenedHomes &opened)
 {
     const auto isOn = [&opened](const OpenedHome &home) {
         const Result<HomeFiles> files = HomeFiles::load(*home.pack, *opened.profile);
-        return files &&
-               files->value(u"analytics/analytics-config.xml"_s,
-                            u"/analytics-dataservice-configuration/static-quorum/@enabled"_s)
-                       .text == "true"_L1;
+        const ReadTemplate place = opened.profile->reads.value(u"quorum.enabled"_s);
+        return files && files->value(place.file, place.at).text == "true"_L1;
     };
     return opened.homes.size() > 2 && (isOn(opened.homes[0]) || isOn(opened.homes[1]));
 }

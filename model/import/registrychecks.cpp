@@ -99,8 +99,9 @@ void readMounts(const HomeFiles &files, qsizetype node, ImportNotes &notes)
     for (const QLatin1StringView path : kMounts) {
         const auto mount = std::ranges::find(mounts, path, &RegistryMount::path);
         if (mount == mounts.end()) {
-            const HomeValue registry = files.value(u"registry.xml"_s, u"/wso2registry"_s);
-            notes.addIssue(node, registry.place, mountMissing(home.id, path));
+            notes.addIssue(node,
+                           home.at(u"registry.mount."_s + QString(path).section(u'/', -1)).place,
+                           mountMissing(home.id, path));
             continue;
         }
         notes.see(node, u"mount"_s + path, mount->target);

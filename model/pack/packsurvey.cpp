@@ -129,51 +129,39 @@ std::optional<NodeIdFile> nodeIdOf(const PackSource &pack, const ProductProfile 
     return std::nullopt;
 }
 
-/// What an XML file of the configuration says at these places; empty where it says nothing.
-QStringList valuesOf(const PackSource &pack, const QString &path, const QStringList &places)
+/// What stands at the place that the profile reads by that id; empty where nothing does.
+QString valueOf(const PackSource &pack, const ProductProfile &profile, const QString &id)
 {
-    const Result<SourceText> source =
-        decodeDocument(DocumentKind::Xml, bytesOf(pack, path).value_or(QByteArray()), path);
-    QStringList values;
-    for (const QString &place : places) {
-        EditOp value;
-        value.at = place;
-        values.append(source ? currentValue(DocumentKind::Xml, *source, value).value_or(QString())
-                             : QString());
-    }
-    return values;
+    const ReadTemplate place = profile.reads.value(id);
+    const QString path = profile.configuration + u'/' + place.file;
+    EditOp op;
+    op.at = place.at;
+    return decodeDocument(DocumentKind::Xml, bytesOf(pack, path).value_or(QByteArray()), path)
+        .and_then(
+            [&op](const SourceText &text) { return currentValue(DocumentKind::Xml, text, op); })
+        .value_or(QString());
 }
 
 /// The sender and the server of output-event-adapters.xml.
 QString mailOf(const PackSource &pack, const ProductProfile &profile)
 {
-    const QString property =
-        u"/outputEventAdaptersConfig/adapterConfig[@type='email']/property[@key='%1']"_s;
-    const QStringList texts =
-        valuesOf(pack, profile.configuration + u"/output-event-adapters.xml"_s,
-                 {property.arg(u"mail.smtp.from"_s), property.arg(u"mail.smtp.host"_s)});
-    const bool isStock = texts.first().isEmpty() || texts.first() == "abcd@gmail.com"_L1;
-    return isStock ? QString() : texts.join(u", "_s);
+    const QString sender = valueOf(pack, profile, u"mail.from"_s);
+    const bool isStock = sender.isEmpty() || sender == "abcd@gmail.com"_L1;
+    return isStock ? QString() : sender + u", "_s + valueOf(pack, profile, u"mail.host"_s);
 }
 
 /// What everybody knows who has a pack: the administrator's password and the server's key.
 void lookAtSecrets(const PackSource &pack, const ProductProfile &profile, PackSurvey &survey)
 {
-    const QString administrator = u"/UserManager/Realm/Configuration/AdminUser/Password"_s;
-    const QString store = u"/Server/Security/KeyStore/"_s;
-    const QStringList users =
-        valuesOf(pack, profile.configuration + u"/user-mgt.xml"_s, {administrator});
-    const QStringList keys =
-        valuesOf(pack, profile.configuration + u"/carbon.xml"_s,
-                 {store + u"Location"_s, store + u"KeyAlias"_s, store + u"Password"_s});
-    survey.hasStockAdministrator = users.first() == "admin"_L1;
-    survey.hasStockKeyPassword = keys.last() == "wso2carbon"_L1;
+    survey.hasStockAdministrator = valueOf(pack, profile, u"admin.password"_s) == "admin"_L1;
+    survey.hasStockKeyPassword = valueOf(pack, profile, u"keystore.password"_s) == "wso2carbon"_L1;
     const QString home = u"${carbon.home}/"_s;
-    if (keys.first().startsWith(home))
-        survey.certificate = serverCertificate(
-            bytesOf(pack, besideLauncher(profile, keys.first().sliced(home.size())))
-                .value_or(QByteArray()),
-            keys[1]);
+    if (const QString keystore = valueOf(pack, profile, u"keystore.location"_s);
+        keystore.startsWith(home))
+        survey.certificate =
+            serverCertificate(bytesOf(pack, besideLauncher(profile, keystore.sliced(home.size())))
+                                  .value_or(QByteArray()),
+                              valueOf(pack, profile, u"keystore.alias"_s));
 }
 
 /// What wso2carbon.pid says; 0 if that is no number.

@@ -4,6 +4,7 @@
 #include "plan/clusterplan.h"
 
 #include <QList>
+#include <QMap>
 #include <QString>
 
 namespace das {
@@ -22,6 +23,13 @@ struct FileTemplate {
     QString when;
     bool optional = false; ///< a pack without this file is not an error
     QList<EditTemplate> edits = {};
+};
+
+/// A place of an XML file that is read and never written.
+struct ReadTemplate {
+    QString file; ///< below the folder of the configuration
+    QString at;
+    bool secret = false;
 };
 
 /// Files from the administrator's machine that go into each home.
@@ -93,6 +101,7 @@ struct ProductProfile {
     QList<PortTemplate> ports;
     QList<FileTemplate> files;
     QList<CopyTemplate> copies;
+    QMap<QString, ReadTemplate> reads; ///< by id
 
     /// The folder below the home that holds the analytics server: "" or, in an EI pack,
     /// "wso2/analytics" (facts: versions, folders).

@@ -158,6 +158,8 @@ private:
             readFile();
         else if (name == "copy"_L1)
             readCopy();
+        else if (name == "read"_L1)
+            readPlace();
         else
             refuse(u"unknown element <%1>"_s.arg(name));
     }
@@ -223,6 +225,16 @@ private:
         m_profile.copies.append({values[u"id"_s], values[u"for-each"_s],
                                  withConfiguration(values[u"to"_s]), values[u"why"_s],
                                  int(m_xml.lineNumber())});
+        m_xml.skipCurrentElement();
+    }
+
+    void readPlace()
+    {
+        const auto values = readAttributes({u"id"_s, u"file"_s, u"at"_s}, {u"secret"_s});
+        if (const Result<XmlPath> path = parseXmlPath(values[u"at"_s]); !path)
+            refuse(path.error().message);
+        m_profile.reads.insert(values[u"id"_s],
+                               {values[u"file"_s], values[u"at"_s], toBool(values[u"secret"_s])});
         m_xml.skipCurrentElement();
     }
 
@@ -326,7 +338,7 @@ private:
 /// Ids name edits in previews and tests, so each stands once.
 Result<> checkIds(const ProductProfile &profile, const QString &file)
 {
-    QSet<QString> seen;
+    QSet<QString> seen(profile.reads.keyBegin(), profile.reads.keyEnd());
     const auto add = [&seen, &file](const QString &id, int line) -> Result<> {
         if (seen.contains(id))
             return fail(u"the id \"%1\" stands twice"_s.arg(id), file, line);

@@ -11,4 +11,5 @@
     <use part="heap-size"/>
     <use part="jars"/>
     <use part="secure-vault"/>
+    <use part="read-only"/>
 </part>
