@@ -38,7 +38,8 @@ QList<KnownError> readRows()
         rows.append({row.value("id"_L1).toString(), severityNamed(row.value("severity"_L1)),
                      row.value("logger"_L1).toString(),
                      row.value("signs"_L1).toString().split(u'|'), row.value("also"_L1).toString(),
-                     row.value("means"_L1).toUtf8(), row.value("cure"_L1).toUtf8()});
+                     row.value("means"_L1).toUtf8(), row.value("cure"_L1).toUtf8(),
+                     row.hasAttribute("until-started"_L1)});
         xml.skipCurrentElement();
     }
     if (xml.hasError())
@@ -113,13 +114,14 @@ const QList<KnownError> &knownErrors()
     return rows;
 }
 
-const KnownError *knownErrorOf(const LogEvent &event)
+const KnownError *knownErrorOf(const LogEvent &event, bool isStarted)
 {
     const QStringView logger = QStringView(event.logger).mid(event.logger.lastIndexOf(u'.') + 1);
     static const SignTable signs;
     const KnownError *first = nullptr;
     const auto use = [&](const KnownError &row) {
-        if ((first == nullptr || &row < first) && fits(row, event, logger))
+        if ((first == nullptr || &row < first) && !(isStarted && row.isOfStart) &&
+            fits(row, event, logger))
             first = &row;
     };
     signs.find(event.message, use);

@@ -18,8 +18,9 @@ struct KnownError {
     QString logger; ///< without its package; empty: any
     QStringList signs;
     QString also;
-    QByteArray meaning; ///< untranslated
-    QByteArray fix;     ///< untranslated
+    QByteArray meaning;     ///< untranslated
+    QByteArray fix;         ///< untranslated
+    bool isOfStart = false; ///< it fits only until the start is complete
 
     QString translatedMeaning() const;
     QString translatedFix() const;
@@ -27,7 +28,8 @@ struct KnownError {
 
 const QList<KnownError> &knownErrors();
 
-/// The first row that fits an event; nullptr if there is none.
-const KnownError *knownErrorOf(const LogEvent &event);
+/// The first row that fits an event, before or after the start is complete; nullptr if there is
+/// none.
+const KnownError *knownErrorOf(const LogEvent &event, bool isStarted);
 
 } // namespace das

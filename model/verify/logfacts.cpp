@@ -283,7 +283,8 @@ void addTo(LoggedError &error, const LogEvent &event)
 
 void collectError(LogFacts &facts, const LogEvent &event)
 {
-    const KnownError *known = knownErrorOf(event);
+    const KnownError *known =
+        knownErrorOf(event, facts.started.isKnown() && event.time >= facts.started.time);
     if (known == nullptr) {
         if (event.level >= LogLevel::Error)
             addTo(facts.others, event);

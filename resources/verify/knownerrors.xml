@@ -1,7 +1,8 @@
 <!-- What servers write when something well known is wrong, what that means and what to do. The first row that fits an event
      counts, so that a cause stands before what follows from it. A row fits if the event, its lower lines included, holds one of
      the `signs`, which "|" parts, and the text of `also`. With a `logger` only events of that class count; without, those from
-     WARN on. Texts are those of the products, or of the report that is named (facts: logs, known errors).
+     WARN on; with `until-started`, only before the start is complete.
+     Texts are those of the products, or of the report that is named (facts: logs, known errors).
      packaging/translations.sh takes `means` and `cure` from here: each on a line of its own. -->
 <known-errors>
     <!-- What Java and the machine are short of. -->
@@ -25,6 +26,10 @@
     <error id="database.key-too-long" signs="Specified key was too long"
            means="An index is too long for the database's character set"
            cure="Drop the database, create it with CHARACTER SET latin1, and run the pack's script again"/>
+    <!-- wso2/analytics-apim#1141 -->
+    <error id="database.page-size" signs="SQLSTATE=54008"
+           means="An index is too long for the page size of DB2"
+           cure="Create the database with a page size of 32 K"/>
     <error id="database.zero-date" signs="Invalid default value for"
            means="The script for MySQL 5.6 does not work on this server"
            cure="Drop the database and create it as described in the runbook, without -Dsetup"/>
@@ -58,7 +63,7 @@
     <error id="database.sessions" signs="ORA-00018|ORA-00020|ORA-12516|ORA-12519"
            means="The database server has too many connections"
            cure="Increase Oracle's parameter PROCESSES"/>
-    <error id="database.connections" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved"
+    <error id="database.connections" signs="Too many connections|sorry, too many clients already|remaining connection slots are reserved|The session limit for the database is"
            means="The database server has too many connections"
            cure="Increase max_connections. Each node uses about 50 for each database"/>
     <error id="database.url-options" signs="Unknown database '" also="=true'"
@@ -70,10 +75,10 @@
     <error id="database.service" signs="ORA-12505|ORA-12514"
            means="The service name or SID does not exist on the Oracle server"
            cure="Enter the service name or SID"/>
-    <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017"
+    <error id="database.denied" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
            means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
            cure="Test the connection with das-setup probe. Compare the datasource with cipher-text.properties"/>
-    <error id="database.unreachable" signs="Communications link failure|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
+    <error id="database.unreachable" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
            cure="Check address, port and firewall. Run das-setup probe on this node"/>
     <error id="database.driver" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
@@ -88,6 +93,10 @@
     <error id="database.tables" signs="Error occurred while creating the database|Error in creating the database|Failed to create database tables for registry resource store"
            means="The tables of a database could not be created"
            cure="Run the pack's script on an empty database, as described in the runbook"/>
+    <!-- wso2/carbon-metrics#55, wso2/product-apim#1645 -->
+    <error id="metrics.refused" severity="warning" logger="JDBCReporter" signs="Error when reporting"
+           means="The database rejected the metrics. Events are not affected"
+           cure="Read the cause below this line, or turn off JDBC reporting in metrics.xml"/>
     <!-- Data sources. -->
     <error id="datasource.reader" signs="A data source reader cannot be found for the type"
            means="The provider of a datasource is disabled"
@@ -166,6 +175,9 @@
     <error id="registry.mount-instance" signs="The instance identifier was not specified for the mount"
            means="A mount has no registry instance and is ignored"
            cure="Compare registry.xml with the plan: das-setup diff"/>
+    <error id="registry.transaction" signs="Failed to start new registry transaction"
+           means="The registry cannot use its database"
+           cure="Read the cause below this line"/>
     <error id="users.together" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
            means="Another server created the users at the same time"
            cure="Restart this server"/>
@@ -233,9 +245,12 @@
            means="An address in event-processor.xml is wrong"
            cure="Set the host names of eventSync, management and presentation to the node's address"/>
     <!-- wso2/docs-is, "minimum high availability" -->
-    <error id="ha.no-plans" severity="hint" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
+    <error id="ha.no-plans" severity="hint" until-started="true" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
            means="Harmless while the passive node starts"
            cure="Nothing to do, unless it is repeated"/>
+    <error id="ha.plans-missing" severity="warning" signs="CEP HA State syncing failed" also="No execution plans exist for tenant"
+           means="The passive node lacks execution plans of the active one"
+           cure="Deploy the same execution plans on both receivers"/>
     <error id="ha.sync-failed" signs="CEP HA State syncing failed"
            means="The passive node could not copy the state of the active one"
            cure="Open the HA management port between them, then restart the passive node"/>
@@ -268,12 +283,16 @@
            means="The key alias in carbon.xml may be missing in the keystore"
            cure="Compare KeyAlias in carbon.xml with keytool -list"/>
     <!-- wso2-attic/product-das#349, wso2/carbon-analytics#1553 -->
-    <error id="spark.stopped" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown"
+    <error id="spark.stopped" signs="Cannot call methods on a stopped SparkContext|SparkContext has been shutdown|Master removed our application"
            means="Spark has stopped, for example after a database outage"
            cure="Restart the analyzers"/>
     <error id="spark.executor" signs="Error initializing analytics executor"
            means="Spark failed to start"
            cure="Read the reason at the end of this line"/>
+    <!-- wso2/puppet-apim#50 -->
+    <error id="spark.no-table" severity="warning" signs="AnalyticsTableNotAvailableException"
+           means="A script reads an event table that does not exist"
+           cure="Deploy the stream of that table, or remove the script"/>
     <error id="spark.wrong-node" signs="Analytics query execution is disabled in this node"
            means="A script was started on a node that is not an analyzer"
            cure="Run it on an analyzer. Compare this node's start command with the runbook"/>
@@ -327,6 +346,15 @@
     <error id="sync.unversioned" severity="warning" logger="SVNBasedArtifactRepository" signs="Unversioned file problem. Retrying"
            means="Unversioned files block the checkout from Subversion"
            cure="If this continues, move deployment/server away and restart the server"/>
+    <error id="tls.keystore" signs="Keystore was tampered with, or password was incorrect"
+           means="The password of a keystore is wrong"
+           cure="Test the password in the configuration with keytool -list"/>
+    <error id="tls.expired" signs="CertificateExpiredException"
+           means="A certificate has expired"
+           cure="Replace it in the keystore and in the clients' truststores"/>
+    <error id="tls.name" severity="warning" signs="No subject alternative|hostname in certificate didn't match"
+           means="A certificate was issued for another host name"
+           cure="Connect with the name in the certificate, or replace the certificate"/>
     <!-- Only a warning: any browser can cause it. wso2/docker-apim#114 -->
     <error id="tls.untrusted" severity="warning" signs="PKIX path building failed|Received fatal alert: certificate_unknown"
            means="One side of a connection does not trust the other's certificate"

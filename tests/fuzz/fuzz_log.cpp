@@ -43,7 +43,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     LogFacts facts;
     for (const LogEvent &event : events) {
         collectFact(facts, event);
-        knownErrorOf(event);
+        knownErrorOf(event, false);
     }
     NodeLog node;
     node.beginFile(u"file"_s);

@@ -18,6 +18,7 @@ struct Sample {
     const char *logger;
     const char *message;
     const char *more = "";
+    bool isAfterStart = false;
 };
 
 constexpr const char *kExecutor =
@@ -102,6 +103,44 @@ const Sample kSamples[] = {
      "javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown"},
     {"spark.stopped", "ERROR", "a.B", "x",
      "java.lang.IllegalStateException: Cannot call methods on a stopped SparkContext."},
+    {"database.denied", "ERROR", "a.B", "x", "ORA-28000: the account is locked"},
+    {"database.denied", "ERROR", "a.B", "x", "ORA-28001: the password has expired"},
+    {"database.denied", "ERROR", "a.B", "x", "FATAL: role \"das\" does not exist"},
+    {"database.denied", "ERROR", "a.B", "x", "ERROR: permission denied for relation reg_path"},
+    {"database.denied", "ERROR", "a.B", "x", "ERROR: permission denied for table reg_path"},
+    {"database.denied", "ERROR", "a.B", "x",
+     "Host 'x' is not allowed to connect to this MySQL server"},
+    {"database.unreachable", "ERROR", "a.B", "x", "No operations allowed after connection closed."},
+    {"database.unreachable", "ERROR", "a.B", "x",
+     "FATAL: terminating connection due to administrator command"},
+    {"database.unreachable", "ERROR", "a.B", "x",
+     "PSQLException: This connection has been closed."},
+    {"database.unreachable", "ERROR", "a.B", "x", "FATAL: the database system is starting up"},
+    {"database.unreachable", "ERROR", "a.B", "x", "SQLServerException: The connection is closed."},
+    {"database.unreachable", "ERROR", "a.B", "x", "ORA-01034: ORACLE not available"},
+    {"database.unreachable", "ERROR", "a.B", "x", "SQLRecoverableException: Closed Connection"},
+    {"database.unreachable", "ERROR", "a.B", "x", "No more data to read from socket"},
+    {"database.connections", "ERROR", "a.B", "x",
+     "The session limit for the database is 300 and has been reached."},
+    {"database.page-size", "ERROR", "a.B", "x", "DB2 SQL Error: SQLCODE=-613, SQLSTATE=54008"},
+    {"spark.stopped", "ERROR", "a.B", "x", "Reason: Master removed our application: FAILED"},
+    {"spark.no-table", "ERROR", "a.B", "x",
+     "AnalyticsTableNotAvailableException: [-1234:LOGANALYZER] does not exist"},
+    {"tls.keystore", "ERROR", "a.B", "x",
+     "IOException: Keystore was tampered with, or password was incorrect"},
+    {"tls.expired", "ERROR", "a.B", "x", "CertificateExpiredException: NotAfter: Tue Feb 13"},
+    {"tls.name", "ERROR", "a.B", "x", "CertificateException: No subject alternative names present"},
+    {"tls.name", "ERROR", "a.B", "x",
+     "SSLException: hostname in certificate didn't match: <das1> != <localhost>"},
+    {"metrics.refused", "ERROR", "a.JDBCReporter", "Error when reporting gauges",
+     "BatchUpdateException: Batch entry 0 INSERT INTO METRIC_GAUGE was aborted."},
+    {"registry.transaction", "ERROR", "a.B", "Failed to start new registry transaction.",
+     "SQLException: something else"},
+    {.id = "ha.plans-missing",
+     .level = "ERROR",
+     .logger = kHa,
+     .message = "CEP HA State syncing failed, No execution plans exist for tenant  -1234",
+     .isAfterStart = true},
     {"ha.no-plans", "ERROR", kHa,
      "CEP HA State syncing failed, No execution plans exist for tenant  -1234"},
     {"spark.key-alias", "ERROR", kExecutor,
@@ -335,6 +374,13 @@ QByteArray lineOf(const char *level, const char *logger, const QString &message)
                          QString::fromLatin1(logger), message);
 }
 
+LogFacts factsOf(const Sample &sample, const QByteArray &event)
+{
+    const QByteArray started =
+        lineOf("INFO", "a.StartupFinalizerServiceComponent", u"WSO2 Carbon started in 9 sec"_s);
+    return factsOf(sample.isAfterStart ? started + event : event);
+}
+
 } // namespace
 
 class TestKnownErrors : public QObject {
@@ -354,12 +400,12 @@ private slots:
     {
         QFETCH(const int, index);
         const Sample &sample = kSamples[index];
-        const LogFacts facts =
-            factsOf(lineOf(sample.level, sample.logger, QString::fromLatin1(sample.message)) +
-                    sample.more + '\n');
+        const LogFacts facts = factsOf(
+            sample, lineOf(sample.level, sample.logger, QString::fromLatin1(sample.message)) +
+                        sample.more + '\n');
         QCOMPARE(facts.errors.size(), 1);
         QCOMPARE(facts.errors[0].known->id, QLatin1StringView(sample.id));
-        QCOMPARE(facts.errors[0].place.line, 1);
+        QCOMPARE(facts.errors[0].place.line, sample.isAfterStart ? 2 : 1);
         QCOMPARE(facts.others.count, 0);
     }
 
@@ -371,7 +417,7 @@ private slots:
             if (*sample.more != '\0')
                 message += u'_' + QString::fromLatin1(sample.more).replace(u'\n', u'_') +
                            u" (Sanitized)"_s;
-            const LogFacts facts = factsOf(lineOf(sample.level, sample.logger, message));
+            const LogFacts facts = factsOf(sample, lineOf(sample.level, sample.logger, message));
             QVERIFY2(facts.errors.size() == 1 &&
                          facts.errors[0].known->id == QLatin1StringView(sample.id),
                      sample.id);
