@@ -11,11 +11,6 @@ namespace das {
 
 namespace {
 
-bool isEmbedded(const DataSource &source)
-{
-    return source.url.text.startsWith("jdbc:h2:"_L1);
-}
-
 /// A name that an edit can ask for.
 bool isPlain(const QString &name)
 {
@@ -83,7 +78,7 @@ QSet<QString> settledStores(const HomeValues &values, const QList<DataSource> &s
     for (const Store &store : stores) {
         const DataSource *source = dataSourceNamed(sources, store.dataSource.text);
         if (source != nullptr && source != events && source->type != "HDFS"_L1 &&
-            !isEmbedded(*source) &&
+            !isEmbeddedUrl(source->url.text) &&
             (events == nullptr || source->url.text.isEmpty() ||
              source->url.text != events->url.text))
             settled.insert(store.name);

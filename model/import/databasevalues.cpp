@@ -218,10 +218,7 @@ private:
     {
         return {text, value.place, true, false};
     }
-    static bool isEmbedded(const DataSource &source)
-    {
-        return source.url.text.startsWith("jdbc:h2:"_L1);
-    }
+    static bool isEmbedded(const DataSource &source) { return isEmbeddedUrl(source.url.text); }
 
     /// Whether the URL holds no more than a plan may.
     static bool isReadable(const DataSource &source)

@@ -186,7 +186,7 @@ QString quorumEndpoint(const PackSource &pack, const ProductProfile &profile)
 {
     const Result<HomeFiles> files = HomeFiles::load(pack, profile);
     const auto isOnServer = [](const DataSource &source) {
-        return !source.url.text.startsWith("jdbc:h2:"_L1);
+        return !isEmbeddedUrl(source.url.text);
     };
     if (!files || std::ranges::any_of(dataSourcesOf(*files), isOnServer))
         return {};

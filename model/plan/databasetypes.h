@@ -116,6 +116,8 @@ const DatabaseType *databaseTypeOf(const QString &url);
 const DatabaseType *databaseTypeOfJar(const QString &name);
 /// The parts of a JDBC URL of any known kind, where it has no more than these.
 std::optional<DatabaseUrl> readJdbcUrl(const QString &url);
+/// Whether it names a file of H2 that one server opens alone.
+bool isEmbeddedUrl(const QString &url);
 /// Whether both URLs lead to one database in the same way, whoever signs in.
 bool isSameUrl(const QString &url, const QString &other);
 /// Who signs in where a datasource has that URL and that user.

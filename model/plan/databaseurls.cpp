@@ -285,6 +285,14 @@ QString withKeystorePasswords(QString url, const QString &earlier)
     return url;
 }
 
+bool isEmbeddedUrl(const QString &url)
+{
+    // The packs' own files have AUTO_SERVER too, with a path below the home.
+    static const QRegularExpression shared(
+        u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
+    return url.startsWith("jdbc:h2:"_L1) && !shared.match(url).hasMatch();
+}
+
 bool isPasswordOption(const QString &option)
 {
     return option.section(u'=', 0, 0).contains("password"_L1, Qt::CaseInsensitive);

@@ -8,6 +8,10 @@ namespace das {
 
 namespace {
 
+/// No DatabaseType, but its pools need a query that it takes.
+constexpr auto kDb2 = "jdbc:db2:"_L1;
+constexpr auto kDb2Query = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
+
 /// A database as a node opens it.
 struct Opened {
     QString key; ///< of its purpose
@@ -109,10 +113,12 @@ void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &nod
         const DatabaseType *named = databaseTypeOf(opened.url);
         const DatabaseType &type = named == nullptr ? *connection.type : *named;
         add(key + u"driverClass"_s, driverClassOf(connection, opened.url));
-        add(key + u"validationQuery"_s, type.validationQuery);
+        const bool isDb2 = opened.url.startsWith(kDb2);
+        add(key + u"validationQuery"_s, isDb2 ? kDb2Query : type.validationQuery);
         // That of the stock datasources serves MySQL; one that works stays.
         facts.flags.insert(key + u"needsQuery"_s,
-                           present != &type && (present != nullptr || !isMySql(type)));
+                           isDb2 ? !source.url.startsWith(kDb2)
+                                 : present != &type && (present != nullptr || !isMySql(type)));
         const bool holdsRecords = opened.isPlanned && opened.tables == TableSource::Product;
         const bool isOfSpark = opened.isPlanned && opened.tables == TableSource::SparkScripts;
         // Where the tables are there already, or on a server that may be too old, nothing changes.

@@ -85,7 +85,7 @@ void kindUnsupported(const Server &at)
 {
     if (const QString scheme = unsupportedScheme(at.input.plan, at.connection); !scheme.isEmpty())
         at.add("type"_L1, Text::tr("DAS Setup does not manage %1 databases").arg(scheme), {},
-               byHand(Text::tr("Create their tables and add their driver by hand")));
+               byHand(Text::tr("For a new node, create its tables and add the driver by hand")));
 }
 
 void hostMissing(const Server &at)

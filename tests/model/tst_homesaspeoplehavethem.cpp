@@ -111,6 +111,15 @@ const QList<Shape> &shapes()
                  homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
                                u"com.ibm.db2.jcc.DB2Driver"_s);
          }},
+        {"H2 in server mode",
+         [](Homes &homes, const QString &conf) {
+             everywhere(homes, conf, u"jdbc:mysql:"_s, u"jdbc:h2:tcp:"_s);
+         }},
+        {"H2 shared by AUTO_SERVER",
+         [](Homes &homes, const QString &conf) {
+             everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
+                        u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
+         }},
         {"Oracle, an account for each purpose",
          [](Homes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;
@@ -329,6 +338,15 @@ private slots:
                     changed.append(file.path + u": "_s + change.editId + u" "_s + change.after);
         }
         QVERIFY2(changed.isEmpty() == made.rule.isEmpty(), qPrintable(changed.join(u'\n')));
+    }
+
+    void a_new_node_on_db2_gets_a_test_query_that_db2_takes()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
+        const Homes homes(plan, u"on DB2"_s);
+        const QByteArray file = homes.bytes(0, u"repository/conf/"_s + kMaster);
+        QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
     void renamed_server_is_recognised()
