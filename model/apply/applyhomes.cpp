@@ -123,8 +123,7 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
         }
         return {};
     };
-    const Result<QList<BackupSet>> sets =
-        writeSets(paths, {{u"plan.dasplan"_s, planJson}}, saveFiles);
+    const Result<QList<BackupSet>> sets = writeSets(paths, {{kSetPlan, planJson}}, saveFiles);
     if (!sets)
         return tl::unexpected(sets.error());
 

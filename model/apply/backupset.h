@@ -53,6 +53,9 @@ struct BackupSet {
     QString written(const SavedFile &file) const; ///< the file as it was written
 };
 
+/// In the folder of a set: the plan that it came from.
+inline const QString kSetPlan = u"plan.dasplan"_s;
+
 /// The folder of a home's backups.
 QString backupFolder(const QString &home);
 

@@ -62,7 +62,8 @@ Issue changeIssue(qsizetype node, const HomeValue &value, const EditOp &op,
     const QString wanted = withoutUrlPassword(op.value).simplified();
     const QString why = profileText(op.why);
     const auto issue = std::ranges::find(kIssues, op.id, &IssueRow::edit);
-    if (issue != kIssues.end())
+    const bool isGuess = op.id == "tasks.serverCount"_L1 && !notes.homes[node].rolesAreKnown;
+    if (issue != kIssues.end() && !isGuess)
         return {QString::fromLatin1(issue->id),
                 Severity::Error,
                 nodeWhere(node),

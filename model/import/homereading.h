@@ -23,10 +23,10 @@ struct HomeReading {
     HomeNames names; ///< but for the members
     QList<DataSource> sources;
     QList<Member> members;
-    HomeValue mode;                     ///< of the event processor
-    bool isHaWorker = false;            ///< that mode is HA
-    std::optional<Roles> launcherRoles; ///< what the flags of the launcher or of the server tell
-    QList<HomeValue> glued;             ///< lines of Spark's settings without a blank
+    HomeValue mode;                 ///< of the event processor
+    bool isHaWorker = false;        ///< that mode is HA
+    std::optional<Roles> toldRoles; ///< by the server, its launcher or the last deployed plan
+    QList<HomeValue> glued;         ///< lines of Spark's settings without a blank
     Roles roles;
     bool rolesAreKnown = true; ///< else `roles` is what nothing speaks against
     bool isStock = false;      ///< as it was unpacked: it says nothing of a cluster

@@ -4,6 +4,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <utility>
 
 namespace das {
 
@@ -63,31 +64,42 @@ bool hasSparkSettings(const HomeReading &home)
            (count.isThere && count.text.trimmed() != "1"_L1);
 }
 
+/// Also where a mode before it was left on, and counts.
+bool meansHa(const HomeReading &home)
+{
+    return home.isHaWorker || (home.at("ha.on"_L1).text == "true"_L1 && home.mode.text != "HA"_L1);
+}
+
 /// What the configuration of the homes speaks for: HA mode for a receiver, Spark settings for an
-/// analyzer. Where none has them they say nothing.
+/// analyzer. Where none has Spark settings they say nothing. Without HA mode there is one receiver:
+/// two would publish each event twice.
 void guessRoles(QList<HomeReading> &homes)
 {
-    const bool anyHa = std::ranges::any_of(homes, &HomeReading::isHaWorker);
     const bool anySpark = std::ranges::any_of(homes, hasSparkSettings);
+    bool hasReceiver = std::ranges::any_of(homes, [](const HomeReading &home) {
+        return meansHa(home) || home.roles.testFlag(Role::Receiver);
+    });
     for (HomeReading &home : homes) {
         if (home.rolesAreKnown)
             continue;
         home.roles = kAllRoles;
-        home.roles.setFlag(Role::Receiver, !anyHa || home.isHaWorker);
+        home.roles.setFlag(Role::Receiver, meansHa(home) || !std::exchange(hasReceiver, true));
         home.roles.setFlag(Role::Analyzer, !anySpark || hasSparkSettings(home));
     }
 }
 
 /// Two nodes that nothing tells to be of different kinds: each has what receivers have, or each
-/// has what analyzers have. One of both may have been forgotten.
+/// has what analyzers have and HA mode was forgotten on one.
 bool isPair(const QList<HomeReading> &homes)
 {
     const auto isOpen = [](const HomeReading &home) {
-        return home.launcherRoles ? home.launcherRoles == kAllRoles : !rolesByName(home.id);
+        return home.toldRoles ? home.toldRoles == kAllRoles : !rolesByName(home.id);
     };
+    const auto workers = std::ranges::count_if(homes, meansHa);
+    const auto isTold = [](const HomeReading &home) { return home.toldRoles.has_value(); };
     return homes.size() == 2 && std::ranges::all_of(homes, isOpen) &&
-           (std::ranges::all_of(homes, &HomeReading::isHaWorker) ||
-            std::ranges::all_of(homes, hasSparkSettings));
+           (workers == 2 || (std::ranges::all_of(homes, hasSparkSettings) &&
+                             (workers == 1 || std::ranges::all_of(homes, isTold))));
 }
 
 const QStringList kRoleFlags{u"disableEventSink"_s, u"disableIndexing"_s,
@@ -154,8 +166,7 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
         return Pattern::MinimumHa;
     }
     for (HomeReading &home : homes) {
-        const std::optional<Roles> known =
-            home.launcherRoles ? home.launcherRoles : rolesByName(home.id);
+        const std::optional<Roles> known = home.toldRoles ? home.toldRoles : rolesByName(home.id);
         home.rolesAreKnown = known.has_value();
         home.roles = known.value_or(Roles());
     }
@@ -164,7 +175,7 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
     const auto hasDashboard = [](const HomeReading &home) {
         return home.roles.testFlag(Role::Dashboard);
     };
-    if (std::ranges::none_of(homes, hasDashboard) && !homes.isEmpty() && homes.last().launcherRoles)
+    if (std::ranges::none_of(homes, hasDashboard) && !homes.isEmpty() && homes.last().toldRoles)
         homes.last().roles |= Role::Dashboard;
     const bool isOneEach = std::ranges::all_of(homes, [](const HomeReading &home) {
         return std::ranges::count_if(allRoles(),

@@ -1,10 +1,13 @@
 #include "import/importhomes.h"
 
+#include "apply/backupset.h"
 #include "home/readnames.h"
 #include "import/planneddatabases.h"
 #include "pack/packproduct.h"
 #include "pack/packsurvey.h"
 #include "pack/snapshot.h"
+#include "plan/planjson.h"
+#include "support/fileio.h"
 #include "support/text.h"
 #include "validate/validate.h"
 
@@ -70,11 +73,32 @@ void keepValues(const HomeFiles &files, const ProductProfile &profile, HomeReadi
     home.members = membersOf(files);
     home.mode = eventProcessorMode(files);
     home.isHaWorker = isHaWorkerHome(files, home.values);
-    home.launcherRoles = rolesByLauncher(files);
+    home.toldRoles = rolesByLauncher(files);
     for (const QString &key : {u"carbon.das.symbolic.link"_s, u"carbon.spark.master.count"_s}) {
         if (const HomeValue glued = files.gluedProperty(key); glued.isThere)
             home.glued.append({key, glued.place, true});
     }
+}
+
+/// What the plan of the newest deployment to a folder says of this node. All homes of that
+/// deployment keep the same plan: `last` is the one that was read before.
+std::optional<Roles> deployedRoles(const HomeReading &home,
+                                   std::pair<QByteArray, ClusterPlan> &last)
+{
+    QList<BackupSet> sets = backupSets(home.home).value_or(QList<BackupSet>());
+    sets.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
+    if (sets.isEmpty())
+        return std::nullopt;
+    const QByteArray json =
+        readRegularFile(sets.last().folder() + u'/' + kSetPlan).value_or(QByteArray());
+    if (json != last.first)
+        last = {json, planFromJson(json, {}).value_or(ClusterPlan())};
+    for (const NodePlan &node : std::as_const(last.second.nodes)) {
+        if (node.ip == home.at("clustering.host"_L1).text &&
+            QString::number(node.port) == home.at("clustering.port"_L1).text)
+            return node.roles;
+    }
+    return std::nullopt;
 }
 
 Result<> readHome(const PackSource &pack, HomeReading &home, ClusterPlan &plan, ImportNotes &notes)
@@ -85,7 +109,7 @@ Result<> readHome(const PackSource &pack, HomeReading &home, ClusterPlan &plan, 
     keepValues(*files, notes.profile, home);
     if (const auto *snapshot = dynamic_cast<const Snapshot *>(&pack);
         snapshot != nullptr && snapshot->isRunning)
-        home.launcherRoles = rolesByOptions(snapshot->options);
+        home.toldRoles = rolesByOptions(snapshot->options);
     for (Member &member : home.members)
         member.endpoint = *notes.endpoints.insert(member.endpoint);
     home.survey = surveyPack(pack, notes.profile);
@@ -260,10 +284,14 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
     nameNodes(homes);
     ClusterPlan plan;
     plan.product = opened.profile->id;
+    std::pair<QByteArray, ClusterPlan> deployed;
     for (qsizetype i = 0; i < homes.size(); ++i) {
         const PackSource &pack = *ofNodes[i]->pack;
         if (const Result<> read = readHome(pack, homes[i], plan, notes); !read)
             return tl::unexpected(read.error());
+        if (const auto roles =
+                homes[i].snapshot.isEmpty() ? deployedRoles(homes[i], deployed) : std::nullopt)
+            homes[i].toldRoles = roles;
     }
     plan.pattern = assignRoles(homes, *opened.profile);
     for (qsizetype i = 0; i < homes.size(); ++i)

@@ -48,8 +48,8 @@ struct ImportedCluster {
 /// What homes cannot tell is left as it is in a new plan:
 ///   - `source` and `hosts`, which stand outside of the homes
 ///   - where jars came from: the jar of the driver and `deploymentSync.clientJars`
-///   - roles, and with them the pattern, where neither the launcher's flags nor the names of the
-///     folders tell them: a warning
+///   - roles, and with them the pattern, where neither the launcher's flags, the plan in the
+///     backup nor the names of the folders tell them: a warning
 ///   - what the product of the plan does not write: HBase and HDFS where the events lie in a
 ///   database,
 ///     the event store's database where they do not, the repository where nothing synchronizes,

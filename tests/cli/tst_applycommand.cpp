@@ -180,6 +180,21 @@ private slots:
                      node.id == u"indexer2"_s);
     }
 
+    void import_takes_the_roles_from_the_last_deployment()
+    {
+        QCOMPARE(apply().exitCode, int(ExitDone));
+        QStringList call{u"import"_s};
+        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
+            call.append(home(u"n%1"_s.arg(call.size())));
+            QVERIFY(QDir().rename(node.home, call.last()));
+        }
+        const CliRun run = runVerb(call);
+        QVERIFY2(!run.err.contains("import.roles.unknown"), run.err.constData());
+        const ClusterPlan found = planFromJson(run.out, {}).value();
+        for (qsizetype i = 0; i < m_plan.nodes.size(); ++i)
+            QCOMPARE(roleNames(found.nodes[i].roles), roleNames(m_plan.nodes[i].roles));
+    }
+
     void secure_vault_can_be_switched_off_again()
     {
         const QByteArray without = readFile(planFile()).value();

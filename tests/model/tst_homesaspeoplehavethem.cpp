@@ -349,6 +349,17 @@ private slots:
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
+    void two_nodes_without_ha_mode_do_not_get_it()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        for (const qsizetype node : {0, 1})
+            homes.edited[node]->files.remove(u"repository/conf/event-processor.xml"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
+        QCOMPARE(imported->plan.nodesWith(Role::Receiver).size(), 1);
+    }
+
     void renamed_server_is_recognised()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
