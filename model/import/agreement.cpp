@@ -4,6 +4,7 @@
 #include "plan/planvalues.h"
 #include "support/text.h"
 
+#include <QFileInfo>
 #include <QHash>
 
 #include <algorithm>
@@ -224,10 +225,18 @@ std::optional<QString> agreeOn(const SharedValue &value, ImportNotes &notes)
         // The same slip in several places of a home has one cause.
         const QStringList cause{QString::fromLatin1(value.id), observation.value.text, agreed,
                                 QString::number(observation.node)};
-        if (observation.value.text == agreed || value.mayDiffer || notes.causes.contains(cause))
+        if (observation.value.text == agreed || value.mayDiffer)
             continue;
-        notes.causes.insert(cause);
-        notes.find(disagreement(value, observation, agreed, notes));
+        const Place &place = observation.value.place;
+        if (const auto told = notes.causes.constFind(cause); told == notes.causes.cend()) {
+            notes.causes.insert(cause, notes.issues.size());
+            notes.find(disagreement(value, observation, agreed, notes));
+        } else if (!notes.isTold(place)) {
+            notes.issues[*told].fix.label += u". "_s + Text::tr("Also in %1, line %2")
+                                                           .arg(QFileInfo(place.file).fileName())
+                                                           .arg(place.line);
+            notes.alsoTold.append(place);
+        }
     }
     return agreed;
 }

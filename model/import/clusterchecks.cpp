@@ -1,6 +1,7 @@
 #include "import/homereading.h"
 
 #include "support/text.h"
+#include "validate/ruletools.h"
 
 #include <QSet>
 
@@ -127,6 +128,48 @@ void checkMembers(const ClusterPlan &plan, const QSet<QString> &endpoints, qsize
         notes.addIssue(node, list, memberMissing(home.id, other, listsAnother));
 }
 
+/// A node that the others list under another address than it announces is one fault. The plan gets
+/// the listed address where the node's other files have that too; else the node may have moved.
+/// Returns the plan as the lists have it.
+ClusterPlan withListedAddress(ClusterPlan &plan, ImportNotes &notes)
+{
+    QSet<QString> unknown = notes.endpoints;
+    QList<qsizetype> unlisted;
+    for (const qsizetype i : notes.configured()) {
+        const bool isListed = notes.endpoints.contains(endpointOf(plan.nodes[i]));
+        unknown.remove(endpointOf(plan.nodes[i]));
+        if (!isListed && isIpv4(plan.nodes[i].ip) && !isLoopback(plan.nodes[i].ip))
+            unlisted.append(i);
+    }
+    unknown.remove(notes.quorumMember);
+    const QString listed = unknown.size() == 1 ? *unknown.cbegin() : QString();
+    const QString host = hostOf(listed);
+    if (unlisted.size() != 1 || !isIpv4(host) || isLoopback(host))
+        return plan;
+    const HomeReading &home = notes.homes[unlisted.first()];
+    const auto listsIt = [&listed](const HomeReading &each) {
+        return std::ranges::find(each.members, listed, &Member::endpoint) != each.members.end();
+    };
+    if (std::ranges::count_if(notes.homes, listsIt) < 2)
+        return plan;
+    ClusterPlan asListed = plan;
+    NodePlan &node = asListed.nodes[unlisted.first()];
+    notes.addIssue(
+        unlisted.first(),
+        home.at(node.ip == host ? "clustering.port"_L1 : "clustering.host"_L1).place,
+        {"import.member.address",
+         Text::tr("%1 announces %2, but is listed as %3").arg(home.id, endpointOf(node), listed),
+         Text::tr("The other nodes connect to this address."),
+         Text::tr("Correct this line, or the member lists")});
+    const bool isSlip =
+        listsIt(home) || (node.ip != host && home.at("ha.eventSync"_L1).text == host);
+    node.ip = host;
+    node.port = listed.section(u':', -1).toInt();
+    if (isSlip)
+        plan = asListed;
+    return asListed;
+}
+
 /// Exactly one node commits (facts: subversion, synchronizer).
 void checkCommitters(ClusterPlan &plan, ImportNotes &notes)
 {
@@ -157,14 +200,15 @@ void checkCommitters(ClusterPlan &plan, ImportNotes &notes)
 
 void checkCluster(ClusterPlan &plan, ImportNotes &notes)
 {
-    QSet<QString> endpoints;
-    for (const qsizetype i : notes.configured())
-        endpoints.insert(endpointOf(plan.nodes[i]));
-    plan.cluster.wellKnownMembers = wellKnownRole(plan, notes);
     if (haveOwnScheme(notes) || !notes.quorumMember.isEmpty())
         plan.cluster.membership = Membership::Keep;
+    plan.cluster.wellKnownMembers = wellKnownRole(plan, notes);
+    const ClusterPlan listed = haveOwnScheme(notes) ? plan : withListedAddress(plan, notes);
+    QSet<QString> endpoints;
     for (const qsizetype i : notes.configured())
-        checkMembers(plan, endpoints, i, notes);
+        endpoints.insert(endpointOf(listed.nodes[i]));
+    for (const qsizetype i : notes.configured())
+        checkMembers(listed, endpoints, i, notes);
     checkCommitters(plan, notes);
 }
 

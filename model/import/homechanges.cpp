@@ -95,9 +95,7 @@ void compareHome(const ClusterPlan &plan, qsizetype node, ImportNotes &notes)
             if (op.secret || value == home.values.cend() || value->isInVault ||
                 value->place.line == 0 || isIdle(op.id, home) || !differs(*value, op))
                 continue;
-            const bool isTold = std::ranges::any_of(
-                notes.issues, [&value](const Issue &found) { return found.place == value->place; });
-            if (!isTold)
+            if (!notes.isTold(value->place))
                 notes.find(changeIssue(node, *value, op, notes));
         }
     }

@@ -30,6 +30,12 @@ void ImportNotes::addIssue(qsizetype node, const Place &place, const Fault &faul
           place});
 }
 
+bool ImportNotes::isTold(const Place &place) const
+{
+    return alsoTold.contains(place) ||
+           std::ranges::find(issues, place, &Issue::place) != issues.end();
+}
+
 QList<qsizetype> ImportNotes::configured() const
 {
     QList<qsizetype> nodes;

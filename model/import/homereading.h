@@ -6,6 +6,7 @@
 #include "plan/issue.h"
 #include "plan/settings.h"
 
+#include <QHash>
 #include <QMap>
 #include <QSet>
 
@@ -74,15 +75,17 @@ struct ImportNotes {
     Observations observations;
     QMap<QString, Place> places; ///< of the plan's values, by their keys
     QList<Issue> issues;
-    QSet<QStringList> causes; ///< of disagreements that are told
+    QHash<QStringList, qsizetype> causes; ///< of disagreements, each with the index of its issue
     QList<HomeSetting> settings;
     QSet<QString> endpoints = {}; ///< of members: each node lists the same ones
     QString quorumMember = {};    ///< endpoint of a member that is not a node of the plan
+    QList<Place> alsoTold = {};   ///< by the issue of another place
 
     /// Notes it once for each place. Ask for one node after the other.
     void see(qsizetype node, const QString &key, const HomeValue &value, const QString &of = {});
     void find(const Issue &issue) { issues.append(issue); }
     void addIssue(qsizetype node, const Place &place, const Fault &fault);
+    bool isTold(const Place &place) const;
     /// The homes that were configured, by their place in `homes`.
     QList<qsizetype> configured() const;
 };

@@ -70,7 +70,7 @@ void checkCacheId(qsizetype node, const RegistryMount &mount, ImportNotes &notes
         node, mount.cacheId.place,
         {"import.mount.cache-id",
          Text::tr("%1: the cacheId is not the user and URL of %2").arg(home.id, source->name),
-         Text::tr("It has no effect together with a dbConfig."), Text::tr("Enter %1").arg(wanted),
+         Text::tr("It has no effect together with a dbConfig."), Text::tr("Nothing to do"),
          Severity::Hint});
 }
 

@@ -360,6 +360,46 @@ private slots:
         QCOMPARE(imported->plan.nodesWith(Role::Receiver).size(), 1);
     }
 
+    void a_wrong_own_address_is_one_issue_data()
+    {
+        QTest::addColumn<int>("pattern");
+        QTest::addColumn<int>("node");
+        QTest::addColumn<bool>("isCertain");
+        QTest::newRow("pair") << int(Pattern::MinimumHa) << 1 << true;
+        QTest::newRow("receiver of seven") << int(Pattern::FullyDistributed) << 1 << true;
+        QTest::newRow("it may have moved") << int(Pattern::FullyDistributed) << 4 << false;
+    }
+    void a_wrong_own_address_is_one_issue()
+    {
+        QFETCH(const int, pattern);
+        QFETCH(const int, node);
+        QFETCH(const bool, isCertain);
+        Homes homes(samplePlan(Pattern(pattern), u"wso2das-3.1.0"_s));
+        homes.edit(node, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
+                   u"localMemberHost\">192.0.2.99"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        const NodePlan &right = homes.plan.nodes[node];
+        QCOMPARE(
+            textsOf(*imported, Severity::Warning).filter(u"import."_s),
+            {u"import.member.address: %1 announces 192.0.2.99:4000, but is listed as %2:4000"_s.arg(
+                right.id, right.ip)});
+        QCOMPARE(imported->plan.nodes[node].ip, isCertain ? right.ip : u"192.0.2.99"_s);
+    }
+
+    void all_databases_of_a_node_elsewhere_are_one_error_with_each_place()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        for (const QString &file : {kMaster, kMetrics, kStores})
+            homes.edit(1, u"repository/conf/"_s + file, u"10\\.100\\.7\\.53"_s, u"192.0.2.60"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);
+        QCOMPARE(textsOf(*imported, Severity::Hint).filter(u"import.change"_s), QStringList());
+        QVERIFY(
+            imported->issues.first().fix.label.contains("Also in analytics-datasources.xml"_L1));
+    }
+
     void renamed_server_is_recognised()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
