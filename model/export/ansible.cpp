@@ -236,6 +236,10 @@ private:
 
 Result<> checkRollout(const ClusterPlan &plan)
 {
+    if (isStandalone(plan)) // its address would lead to this computer
+        return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
+                             "run `das-setup apply` on its host")
+                        .arg(plan.nodes.first().id));
     if (!plan.cluster.secureVault)
         return {};
     return fail(Text::tr(

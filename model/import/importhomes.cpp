@@ -306,8 +306,11 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
         addRules(plan, notes);
     findChanges(plan, notes);
     if (homes.size() == 1 && !homes.first().isStock && !homes.first().isHaWorker &&
-        !isClustered(homes.first().values))
+        !isClustered(homes.first().values)) {
+        plan.nodes.first().ip = u"127.0.0.1"_s; // and so it stays alone
+        plan.spark.masterCount = 1;
         keepIssuesOfOneServer(notes);
+    }
     findStopped(ofNodes, notes);
     findSettings(notes);
     std::ranges::stable_sort(notes.issues, std::ranges::greater{}, &Issue::severity);

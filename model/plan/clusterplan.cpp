@@ -88,6 +88,11 @@ int megabytesOf(const QString &heapSize)
     return size > std::numeric_limits<int>::max() ? 0 : int(size);
 }
 
+bool isStandalone(const ClusterPlan &plan)
+{
+    return plan.nodes.size() == 1 && plan.nodes.first().ip == "127.0.0.1"_L1;
+}
+
 bool needsPack(const ClusterPlan &plan)
 {
     return plan.nodes.isEmpty() || std::ranges::any_of(plan.nodes, [](const NodePlan &node) {

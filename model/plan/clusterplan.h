@@ -248,6 +248,9 @@ struct ClusterPlan {
 /// A heap size such as "4g" or "2048m" in megabytes; 0 if it has another form.
 int megabytesOf(const QString &heapSize);
 
+/// Whether the plan is of a server without a cluster: one node, at 127.0.0.1 as in a stock pack.
+bool isStandalone(const ClusterPlan &plan);
+
 /// False where every node starts from its snapshot.
 bool needsPack(const ClusterPlan &plan);
 

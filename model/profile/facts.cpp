@@ -173,6 +173,7 @@ const FlagFact kFlags[] = {
      [](const Source &from) { return from.plan.eventStore.kind == EventStoreKind::HBase; }},
     {"eventStore.isDatabase"_L1,
      [](const Source &from) { return from.plan.eventStore.kind == EventStoreKind::Database; }},
+    {"cluster.isStandalone"_L1, [](const Source &from) { return isStandalone(from.plan); }},
     {"cluster.isMinimumHa"_L1,
      [](const Source &from) { return from.plan.pattern == Pattern::MinimumHa; }},
     {"sync.isSvn"_L1,

@@ -26,7 +26,8 @@ bool isMoved(const KnownNode &known, const ClusterPlan &plan, const QList<NodeSu
 bool isSound(const KnownNode &known)
 {
     ClusterPlan plan;
-    NodePlan &node = plan.nodes.emplace_back();
+    plan.nodes.resize(2); // one alone may have this computer's address
+    NodePlan &node = plan.nodes.first();
     node.id = known.id;
     node.ip = known.address;
     node.home = known.home;

@@ -57,9 +57,17 @@ void nodesMissing(const RuleInput &input, Issues &issues)
                    byHand(Text::tr("Add the nodes of the cluster")));
 }
 
+void standalone(const RuleInput &input, Issues &issues)
+{
+    if (isStandalone(input.plan))
+        issues.add(u"nodes"_s, Text::tr("%1 is a standalone server").arg(nodeLabel(input.plan, 0)),
+                   {}, byHand(Text::tr("To create a cluster, add a second node")));
+}
+
 void singleMember(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.nodes.size() == 1 && input.plan.pattern != Pattern::MinimumHa)
+    if (input.plan.nodes.size() == 1 && input.plan.pattern != Pattern::MinimumHa &&
+        !isStandalone(input.plan))
         issues.add(
             u"nodes"_s, Text::tr("%1 is the only well-known member").arg(nodeLabel(input.plan, 0)),
             Text::tr("If it is down, no node can join."), byHand(Text::tr("Add a second node")));
@@ -290,6 +298,7 @@ constexpr std::array kClusterRules{
     Rule{"pattern.unsupported", Severity::Error, patternUnsupported, "clustering, patterns"},
     Rule{"source.missing", Severity::Hint, sourceMissing, "versions, product packs"},
     Rule{"cluster.nodes.missing", Severity::Error, nodesMissing, "clustering, roles"},
+    Rule{"cluster.standalone", Severity::Hint, standalone, "clustering, members"},
     Rule{"cluster.member.single", Severity::Warning, singleMember, "clustering, members"},
     Rule{"cluster.members.single", Severity::Warning, wellKnownMemberSingle, "clustering, members"},
     Rule{"cluster.members.many", Severity::Hint, memberListsLong, "clustering, members"},

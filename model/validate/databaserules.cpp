@@ -16,6 +16,14 @@ Fix useUsualName(const SharedDatabase &database)
             }};
 }
 
+/// What only a cluster needs: a standalone server may keep its databases in files.
+template <void (*check)(const RuleInput &input, Issues &issues)>
+void inCluster(const RuleInput &input, Issues &issues)
+{
+    if (!isStandalone(input.plan))
+        check(input, issues);
+}
+
 void nameMissing(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
@@ -104,9 +112,10 @@ void configPathShared(const RuleInput &input, Issues &issues)
 }
 
 constexpr std::array kDatabaseRules{
-    Rule{"database.name.missing", Severity::Error, nameMissing, "databases, purposes"},
-    Rule{"database.event-store.missing", Severity::Error, eventStoreMissing, "databases, purposes"},
-    Rule{"database.embedded", Severity::Error, sharedIsEmbedded, "databases, purposes"},
+    Rule{"database.name.missing", Severity::Error, inCluster<nameMissing>, "databases, purposes"},
+    Rule{"database.event-store.missing", Severity::Error, inCluster<eventStoreMissing>,
+         "databases, purposes"},
+    Rule{"database.embedded", Severity::Error, inCluster<sharedIsEmbedded>, "databases, purposes"},
     Rule{"database.name.invalid", Severity::Error, nameInvalid, "databases, jdbc url"},
     Rule{"database.name.shared", Severity::Hint, nameShared, "databases, purposes"},
     Rule{"registry.config-path", Severity::Hint, configPathShared, "registry, config registry"},

@@ -128,7 +128,7 @@ void ipMissing(const ClusterPlan &plan, qsizetype index, Issues &issues)
 void ipLoopback(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString ip = plan.nodes[index].ip.trimmed();
-    if (isLoopback(ip) && plan.cluster.membership == Membership::Wka)
+    if (isLoopback(ip) && !isStandalone(plan) && plan.cluster.membership == Membership::Wka)
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("%1 has the loopback address %2").arg(nodeLabel(plan, index), ip),
                    Text::tr("Other nodes cannot reach it there."),

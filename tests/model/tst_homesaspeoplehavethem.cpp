@@ -1,3 +1,4 @@
+#include "export/ansible.h"
 #include "pack/packproduct.h"
 #include "plan/planjson.h"
 #include "plan/sampleplan.h"
@@ -436,6 +437,16 @@ private slots:
         QCOMPARE(textsOf(*imported, Severity::Error), QStringList());
         QCOMPARE(textsOf(*imported, Severity::Hint).filter(u"import."_s),
                  {u"import.standalone: node1 is a standalone server"_s});
+        QVERIFY_ERROR(checkRollout(imported->plan), u"standalone"_s);
+        // It stays one.
+        for (const Issue &issue : validate(imported->plan, homes.opened.profile))
+            QVERIFY2(issue.severity != Severity::Error, qPrintable(issue.id));
+        const Result<NodeChanges> changes =
+            computeChanges(*homes.opened.profile, imported->plan, imported->plan.nodes[0],
+                           test::kHomeSecrets, *homes.edited[0]);
+        QVERIFY_OK(changes);
+        for (const FileChange &file : changes->files)
+            QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));
     }
 
     void member_that_only_counts_is_left_alone()

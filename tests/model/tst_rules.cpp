@@ -140,6 +140,13 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         p.nodes.clear();
         p.deploymentSync.kind = SyncKind::None;
     });
+    row("hint cluster.standalone nodes", [](ClusterPlan &p) {
+        p.nodes = {p.nodes.first()};
+        p.pattern = Pattern::Custom;
+        p.nodes[0].roles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
+        p.nodes[0].ip = u"127.0.0.1"_s;
+        p.spark.masterCount = 1;
+    });
     row("warning cluster.member.single nodes", [](ClusterPlan &p) {
         p.nodes = {p.nodes.first()};
         p.pattern = Pattern::Custom;

@@ -80,7 +80,8 @@ QString RolloutTarget::reasonNotReady() const
     if (plan().source.isEmpty() && needsPack(plan()))
         return tr("Choose a product pack");
     if (!checkRollout(plan()))
-        return tr("Not available with Secure Vault");
+        return isStandalone(plan()) ? tr("This plan cannot be deployed over SSH")
+                                    : tr("Not available with Secure Vault");
     return findAnsible() ? m_look->reasonNotReady() : tr("Install Ansible on this computer");
 }
 

@@ -1,6 +1,6 @@
 <!-- Hazelcast finds the other nodes by their well-known addresses (facts: clustering, members). No offset moves its port. -->
 <part>
-    <file path="${product.configuration}/axis2/axis2.xml" kind="xml">
+    <file path="${product.configuration}/axis2/axis2.xml" kind="xml" when="!cluster.isStandalone">
         <set id="clustering.enable" at="/axisconfig/clustering/@enable" value="true" default="true" why="Turns clustering on"/>
         <uncomment id="clustering.scheme" at="/axisconfig/clustering/parameter[@name='membershipScheme']" value="wka" when="cluster.isWka"
              why="The member list requires wka"/>

@@ -1,6 +1,6 @@
 <!-- Read only by nodes that run the analytics engine (facts: spark, settings). -->
 <part>
-    <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark">
+    <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark !cluster.isStandalone">
         <set id="spark.master" at="carbon.spark.master" value="${spark.effectiveMaster}"
              why="The analyzers create their own Spark cluster"/>
         <set id="spark.masterCount" at="carbon.spark.master.count" value="${spark.masterCount}" default="2"
