@@ -199,7 +199,9 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Loa
 void warnOfPacks(const LoadedPlan &loaded, const PackSurveys &packs, const CommandContext &context)
 {
     for (const Issue &issue : validate(loaded.plan, loaded.profile, packs)) {
-        if (isPackRule(issue.id) && issue.severity == Severity::Warning)
+        // Only the changes of a node tell where it gets its membership from.
+        if (isPackRule(issue.id) && issue.severity == Severity::Warning &&
+            issue.id != "pack.membership"_L1)
             context.message(lineOf(issue));
     }
 }

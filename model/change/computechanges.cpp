@@ -13,6 +13,8 @@
 #include "support/fileio.h"
 #include "support/text.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace das {
@@ -142,6 +144,14 @@ Result<> checkAccounts(const Facts &facts, const HomeNames &names)
     return {};
 }
 
+/// Whether that is a folder of this computer, and no longer as it was unpacked.
+bool isConfigured(const QString &home, const ProductProfile &profile)
+{
+    const Result<std::unique_ptr<PackSource>> pack =
+        QFileInfo(home).isDir() ? openPack(home) : fail({});
+    return pack && !editedFiles(**pack, profile).isEmpty();
+}
+
 /// The node fills in the secrets of each file from that file alone.
 void checkSecretsStay(NodeChanges &changes)
 {
@@ -180,8 +190,24 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
         if (const Result<> valid = checkPassword(password, name); !valid)
             return failAt(passwordKey(name), valid.error());
     }
-    if (!node.like.isEmpty() && editedFiles(m_pack, m_profile).isEmpty())
+    const bool lacksSettings =
+        (!node.like.isEmpty() || m_plan.cluster.membership == Membership::Keep) &&
+        editedFiles(m_pack, m_profile).isEmpty();
+    if (lacksSettings && (!node.like.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
+    return edited(node).map([&](NodeChanges changes) {
+        if (lacksSettings && !m_names->hasOwnScheme)
+            changes.objection =
+                Text::tr(
+                    "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
+                    "the original file lacks. Choose the node whose settings it takes (\"like\")")
+                    .arg(node.id);
+        return changes;
+    });
+}
+
+Result<NodeChanges> PackChanges::edited(const NodePlan &node)
+{
     if (!m_names) {
         m_names = readNames(m_pack, m_profile);
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
@@ -239,22 +265,22 @@ Result<> PackChanges::changeFile(const FileEdits &file, const QList<StartFlag> &
         return {};
     }
     node.flagsInLauncher = node.flagsInLauncher || hasStartFlags;
-    const Result<EditedBytes> edited = present.edited->with(file.ops);
-    if (!edited) {
-        Error error = edited.error();
+    const Result<EditedBytes> made = present.edited->with(file.ops);
+    if (!made) {
+        Error error = made.error();
         error.file = m_pack.describe(file.path); // not that of the pack that it was read from first
         return tl::unexpected(error);
     }
-    if (edited->bytes != present.stock.bytes)
-        node.files.append({file.path, present.stock.bytes, edited->bytes,
-                           modeAfter(file, present.stock.mode), false, false, edited->changes});
+    if (made->bytes != present.stock.bytes)
+        node.files.append({file.path, present.stock.bytes, made->bytes,
+                           modeAfter(file, present.stock.mode), false, false, made->changes});
     else if (node.unchanged)
-        node.unchanged->append({file.path, edited->bytes, edited->bytes, 0644, false, false, {}});
-    if (edited->keptCipherTexts > 0)
+        node.unchanged->append({file.path, made->bytes, made->bytes, 0644, false, false, {}});
+    if (made->keptCipherTexts > 0)
         node.notes.append(Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
                                    "change one, run ciphertool.sh -Dchange")
                               .arg(file.path)
-                              .arg(edited->keptCipherTexts));
+                              .arg(made->keptCipherTexts));
     return {};
 }
 

@@ -37,6 +37,7 @@ private:
         std::optional<FileEditing> edited;
     };
 
+    Result<NodeChanges> edited(const NodePlan &node);
     Result<> changeFile(const FileEdits &file, const QList<StartFlag> &flags, NodeChanges &node);
     Result<KnownFile *> known(const FileEdits &file);
 

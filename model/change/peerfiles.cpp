@@ -173,7 +173,7 @@ Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const Cluster
                                     const NodePlan &node, const Secrets &secrets,
                                     const PackSource &stock)
 {
-    const NodePlan *peer = plan.node(node.like);
+    const NodePlan *peer = node.like.isEmpty() ? &node : plan.node(node.like);
     if (peer == nullptr)
         return fail(Text::tr("node \"%1\" is not in the plan").arg(node.like));
     Result<Snapshot> files = filesOfPeer(profile, *peer, node);

@@ -13,6 +13,7 @@ QStringList peerPaths(const ProductProfile &profile);
 
 /// What the stock files of a node become that is `like` another: those of that peer, with the
 /// edits of the plan. The peer is read from its snapshot or its home, whose paths are absolute.
+/// Without `like`, the peer is the node itself as it is now.
 Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node, const Secrets &secrets,
                                     const PackSource &stock);

@@ -276,12 +276,13 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
         "| line | where | means |\n| --- | --- | --- |\n"
         "| `Clustering has been enabled` | every node | clustering is on |\n"
         "| `Cluster domain:` %3 | every node | the same on all nodes |\n"
-        "| `Using wka based membership management scheme` | every node | |\n"
+        "| `Using %4 based membership management scheme` | every node | |\n"
         "| `Member joined [...]: /ADDRESS:PORT` | nodes that started earlier | another node has "
         "joined |\n"
         "| `WSO2 Carbon started in N sec` | every node | the server has started |\n"
         "| `Started Spark CLIENT in the cluster` | analyzers | Spark can run scripts |\n"_s.arg(
-            logOptions(plan), logFile(profile), markdownText(plan.cluster.domain));
+            logOptions(plan), logFile(profile), markdownText(plan.cluster.domain),
+            plan.cluster.membership == Membership::Wka ? u"wka"_s : u"SCHEME"_s);
     if (plan.nodesWith(Role::Receiver).size() > 1)
         text +=
             u"| `Became CEP HA Active Member`, `Became CEP HA Passive Member` | receivers | one "

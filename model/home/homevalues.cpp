@@ -120,10 +120,15 @@ bool isClustered(const HomeValues &values)
     return values.value(u"clustering.enable"_s).text.trimmed() == "true"_L1;
 }
 
-bool hasAddressOfStart(const HomeValues &values)
+bool hasOwnScheme(const HomeValues &values)
 {
     const QString scheme = values.value(u"clustering.scheme"_s).text.trimmed();
-    return isClustered(values) && scheme != "wka"_L1 && scheme != "multicast"_L1 &&
+    return !scheme.isEmpty() && scheme != "wka"_L1 && scheme != "multicast"_L1;
+}
+
+bool hasAddressOfStart(const HomeValues &values)
+{
+    return isClustered(values) && hasOwnScheme(values) &&
            values.value(u"clustering.host"_s).text.trimmed() == "127.0.0.1"_L1;
 }
 

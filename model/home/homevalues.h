@@ -19,6 +19,9 @@ struct KnownDatabase {
 std::span<const KnownDatabase> databaseRows();
 
 bool isClustered(const HomeValues &values);
+/// Whether the membership scheme is one such as that of a cloud. Multicast is what a pack has
+/// before anybody chooses.
+bool hasOwnScheme(const HomeValues &values);
 /// Whether a container writes the node's address when it starts: until then a loopback one stands
 /// there, and the nodes find each other by another scheme than lists (facts: clustering, members).
 bool hasAddressOfStart(const HomeValues &values);

@@ -105,6 +105,7 @@ HomeNames namesOf(const HomeFiles &files, const HomeValues &values, const Produc
     names.modesBeforeHa = modesBeforeHa(files);
     const HomeValue count = values.value(u"tasks.serverCount"_s);
     names.taskServerCount = count.isThere ? count.text.trimmed().toInt() : -1;
+    names.hasOwnScheme = hasOwnScheme(values);
     names.hasAddressOfStart = hasAddressOfStart(values);
     names.isInHa = isClustered(values) && isHaWorkerHome(files, values);
     names.hasLocalSpark =

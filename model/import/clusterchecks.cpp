@@ -17,15 +17,14 @@ QString schemeOf(const HomeReading &home)
     return home.at("clustering.scheme"_L1).text.trimmed();
 }
 
-/// Whether all nodes find each other by one scheme of their own, such as that of a cloud. Multicast
-/// is what a pack has before anybody chooses.
+/// Whether all nodes find each other by one scheme of their own.
 bool haveOwnScheme(const ImportNotes &notes)
 {
     const QList<qsizetype> nodes = notes.configured();
-    const QString first = nodes.isEmpty() ? QString() : schemeOf(notes.homes[nodes.first()]);
-    return !QStringList{QString(), u"wka"_s, u"multicast"_s}.contains(first) &&
-           std::ranges::all_of(
-               nodes, [&](qsizetype node) { return schemeOf(notes.homes[node]) == first; });
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, [&](qsizetype node) {
+        return notes.homes[node].names.hasOwnScheme &&
+               schemeOf(notes.homes[node]) == schemeOf(notes.homes[nodes.first()]);
+    });
 }
 
 bool isWka(const HomeReading &home)

@@ -36,6 +36,7 @@ struct HomeNames {
     QSet<QString> settledStores; ///< record stores beside EVENT_STORE that lie where all see them
     QSet<QString> members;       ///< well-known members, "host:port"
     QStringList modesBeforeHa;   ///< of the event processor, enabled and in front of HA
+    bool hasOwnScheme = false;   ///< of membership, such as that of a cloud
     int taskServerCount = -1;    ///< -1: none stands there
     // Of homes that are in a cluster already:
     bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts

@@ -205,18 +205,20 @@ void membershipUnknown(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
         return;
-    const auto startsFromPack = [](const NodePlan &node) {
-        return node.snapshot.isEmpty() && node.like.isEmpty();
+    const auto startsFromPack = [&input](const NodePlan &node) {
+        return node.snapshot.isEmpty() && node.like.isEmpty() &&
+               input.packs.homes.value(node.home).edited.isEmpty();
     };
     for (const SurveyedPack &pack : packsOf(input)) {
         const bool isUsed = pack.isHome() ? input.plan.nodes[pack.node].like.isEmpty()
                                           : std::ranges::any_of(input.plan.nodes, startsFromPack);
         if (isUsed && pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
-            issues.add(pack.where,
-                       Text::tr("%1 lacks the cluster's membership settings").arg(pack.name),
-                       Text::tr("The plan keeps those of each node. A new node would not join."),
-                       byHand(Text::tr(
-                           "Let each new node take the settings of a running node (\"like\")")));
+            issues.add(
+                pack.where,
+                Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
+                Text::tr("The plan keeps those of each node. A new node would not join."),
+                byHand(
+                    Text::tr("Let each new node take the settings of a running node (\"like\")")));
     }
 }
 

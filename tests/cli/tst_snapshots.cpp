@@ -482,6 +482,23 @@ private slots:
         QCOMPARE(applyBundle(u"indexer1"_s).exitCode, 0);
     }
 
+    void a_bundle_from_the_pack_never_loses_the_scheme_that_the_plan_keeps()
+    {
+        setUpByHand();
+        const QString axis2 = kConf + u"axis2/axis2.xml"_s;
+        for (const NodePlan &node : std::as_const(m_plan.nodes))
+            put(node.home + axis2, readFile(node.home + axis2).value().replace(">wka<", ">aws<"));
+        m_plan.cluster.membership = Membership::Keep;
+        m_plan.source = path(u"pack"_s);
+        QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
+        bundle(u"indexer1"_s);
+        QVERIFY(readFile(path(u"indexer1"_s) + axis2).value().contains(">aws<"));
+        QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
+        const CliRun lost = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
+        QVERIFY2(lost.exitCode != ExitDone && lost.err.contains("indexer1 would not join"),
+                 lost.err.constData());
+    }
+
     void a_folder_of_the_same_name_is_not_the_node()
     {
         setUpByHand();
