@@ -6,7 +6,12 @@
 #include "home/homefiles.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
+#include "support/sha256.h"
 #include "support/shellquote.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
 
 // Q_INIT_RESOURCE declares a function of the global namespace.
 static void initScriptResources()
@@ -103,6 +108,29 @@ QString fileTable(const QList<FileChange> &files, FileSums &sums)
     return table + u"    return 0\n}\n"_s;
 }
 
+/// "PATH LINES SHA256" of each file whose passwords change: its sum with those of these lines left
+/// out, as apply.sh does that.
+QStringList sumsWithoutPasswords(const QList<FileChange> &files)
+{
+    static const QRegularExpression password(u"\\A([ \\t]*<[A-Za-z]*assword>)[^<]*<"_s);
+    QStringList rows;
+    for (const FileChange &file : files) {
+        if (std::ranges::none_of(file.changes, &Change::secret))
+            continue;
+        QStringList lines = QString::fromLatin1(file.after).split(u'\n');
+        QStringList numbers;
+        for (const Change &change : file.changes) {
+            if (!change.secret || change.line < 1 || change.line > lines.size())
+                continue;
+            lines[change.line - 1].replace(password, u"\\1<"_s);
+            numbers.append(QString::number(change.line));
+        }
+        rows.append(u"%1 '%2' %3"_s.arg(shellQuoted(file.path), numbers.join(u' '),
+                                        sha256Of(lines.join(u'\n').toLatin1())));
+    }
+    return rows;
+}
+
 /// What this program reads or edits in a home, as patterns of the shell.
 QStringList snapshotPaths(const ProductProfile &profile)
 {
@@ -164,10 +192,13 @@ QByteArray applyScript(const ProductProfile &profile, const ClusterPlan &plan, c
 {
     const bool runsSpark = node.roles.testFlag(Role::Analyzer); // (facts: spark, settings)
     const QString link = runsSpark ? plan.spark.symbolicLink : QString();
-    const QString text =
-        scriptHead(node) + packHead(profile) + assignment("symbolic_link"_L1, link) +
-        assignment("from_snapshot"_L1, changes.unchanged ? u"1"_s : u"0"_s) +
-        fileTable(changes.files, sums) + u'\n' + commonText() + u'\n' + resourceText(u"apply.sh"_s);
+    const QString text = scriptHead(node) + packHead(profile) +
+                         assignment("symbolic_link"_L1, link) +
+                         assignment("from_snapshot"_L1, changes.unchanged ? u"1"_s : u"0"_s) +
+                         fileTable(changes.files, sums) +
+                         callTable("each_with_passwords"_L1, "PATH LINES SHA256"_L1,
+                                   sumsWithoutPasswords(changes.files)) +
+                         u'\n' + commonText() + u'\n' + resourceText(u"apply.sh"_s);
     return text.toUtf8();
 }
 

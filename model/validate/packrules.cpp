@@ -254,9 +254,10 @@ void configured(const RuleInput &input, Issues &issues)
         const QString what = pack.survey.edited.isEmpty()
                                  ? Text::tr("it contains a das-setup folder")
                                  : someOf(pack.survey.edited);
-        issues.add(pack.where, Text::tr("The product pack was configured before: %1").arg(what),
-                   Text::tr("Every node would get these settings, unless the plan changes them."),
-                   byHand(Text::tr("Use the original pack, as downloaded")));
+        issues.add(
+            pack.where, Text::tr("The product pack was configured before: %1").arg(what),
+            Text::tr("Every node would get these settings, unless the plan changes them."),
+            byHand(Text::tr("Use the original pack. For installed nodes, import their snapshots")));
     }
 }
 

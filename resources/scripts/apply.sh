@@ -73,6 +73,20 @@ compare() { # BEFORE AFTER PATH
     fi
 }
 
+# Succeeds where the file PATH is this bundle's but for the passwords that it brings.
+has_older_passwords() { # PATH
+    wanted=$1
+    is_alike=0
+    each_with_passwords compare_without
+    [ "$is_alike" = 1 ]
+}
+
+compare_without() { # PATH LINES SHA256
+    [ "$1" = "$wanted" ] || return 0
+    blanks=$(for line in $2; do printf '%s\n' "${line}s/^\\([[:blank:]]*<[A-Za-z]*assword>\\)[^<]*</\\1</"; done)
+    [ "$(sed "$blanks" <"$home/$1" | hash_of_input)" != "$3" ] || is_alike=1
+}
+
 # A file that came here by unzip may stand open to others although it holds a password.
 close_file() { # MODE BEFORE AFTER PATH
     case $1 in
@@ -113,6 +127,8 @@ check_home() { # MODE BEFORE AFTER PATH
         return # our own last write counts as the stock file
     elif [ "$now" = - ]; then
         object "$home/$4 is missing: it belongs to the stock pack"
+    elif [ -z "$left" ] && has_older_passwords "$4"; then
+        return # somebody else wrote it; after a write of ours, another password is an edit
     else
         object "$home/$4 is neither the original file nor this bundle's: it was edited"
         is_edited=1

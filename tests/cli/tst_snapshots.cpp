@@ -499,6 +499,33 @@ private slots:
                  lost.err.constData());
     }
 
+    void a_new_password_reaches_a_node_that_is_like_the_source()
+    {
+        setUpByHand();
+        const QString file = kConf + u"datasources/master-datasources.xml"_s;
+        const QString node = u"receiver2"_s;
+        m_plan.source = home(u"receiver1"_s);
+        qputenv(kDatabasePasswordVariable, "New-Secret");
+        bundle(node);
+        QVERIFY(
+            applyBundle(node).err.contains("master-datasources.xml is neither")); // its own comment
+        for (const QString &name :
+             {u"axis2/axis2.xml"_s, u"user-mgt.xml"_s, u"datasources/master-datasources.xml"_s}) {
+            for (const QString &path : {m_plan.source + kConf + name, home(node) + kConf + name}) {
+                const QByteArray bytes = readFile(path).value();
+                put(path, bytes.first(bytes.lastIndexOf("<!-- <password>Own")));
+            }
+        }
+        const QByteArray expected =
+            readFile(home(node) + file).value().replace("Old-Secret", "New-Secret");
+        bundle(node);
+        const CliRun run = applyBundle(node);
+        QVERIFY2(run.exitCode == 0, run.err.constData());
+        QCOMPARE(readFile(home(node) + file).value(), expected);
+        put(home(node) + file, QByteArray(expected).replace("New-Secret", "By-Hand"));
+        QCOMPARE(applyBundle(node).exitCode, 2);
+    }
+
     void a_folder_of_the_same_name_is_not_the_node()
     {
         setUpByHand();
