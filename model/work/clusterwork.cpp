@@ -1,14 +1,30 @@
 #include "work/clusterwork.h"
 
+#include "apply/backupset.h"
 #include "apply/homechanges.h"
 #include "pack/packproduct.h"
 #include "pack/snapshot.h"
 #include "support/text.h"
 
+#include <QDateTime>
 #include <QFileInfo>
 #include <QSysInfo>
 
 namespace das {
+
+namespace {
+
+/// Whether the node of a snapshot is on this computer, and was deployed to since.
+bool isDeployedHere(const NodePlan &node)
+{
+    const QFileInfo backups(backupFolder(node.home));
+    if (!backups.isReadable() || backups.lastModified() < QFileInfo(node.snapshot).lastModified())
+        return false;
+    const Result<Snapshot> snapshot = openSnapshot(node.snapshot);
+    return snapshot && snapshot->host == QSysInfo::machineHostName();
+}
+
+} // namespace
 
 WorkChanges::WorkChanges(const ClusterWork &work)
     : m_work(work),
@@ -94,7 +110,7 @@ QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
 {
     QList<NodeStart> starts = startsOfBundles(work);
     for (auto &[node, path] : starts) {
-        if (node.snapshot.isEmpty() && !node.home.isEmpty() && QFileInfo(node.home).isDir())
+        if (node.snapshot.isEmpty() ? QFileInfo(node.home).isDir() : isDeployedHere(node))
             path = node.home;
     }
     return starts;

@@ -38,7 +38,7 @@ struct NodeStart {
 
 /// Every node of the plan: from its snapshot, else from the stock pack.
 QList<NodeStart> startsOfBundles(const ClusterWork &work);
-/// The same, but from its home where that is a folder of this computer.
+/// The same, but from its home where that is a folder of this computer, and not as in its snapshot.
 QList<NodeStart> startsAsTheyAre(const ClusterWork &work);
 
 /// Computes what one node after the other becomes, on one thread. It refers to the work.

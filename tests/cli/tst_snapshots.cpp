@@ -526,6 +526,17 @@ private slots:
         QCOMPARE(applyBundle(node).exitCode, 2);
     }
 
+    void a_deployment_on_this_computer_leaves_no_difference()
+    {
+        setUpByHand();
+        import();
+        m_plan.cluster.domain = u"other.domain"_s;
+        save();
+        QCOMPARE(runVerb({u"apply"_s, planFile()}).exitCode, int(ExitDone));
+        const CliRun diff = runVerb({u"diff"_s, planFile()});
+        QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
+    }
+
     void a_folder_of_the_same_name_is_not_the_node()
     {
         setUpByHand();
