@@ -218,6 +218,8 @@ QByteArray ansibleGroupVars(const ProductProfile &profile, const ClusterPlan &pl
     addVariable(yaml, "das_log", logFile(profile));
     addVariable(yaml, "das_pid_file",
                 (folder.isEmpty() ? QString() : folder + u'/') + u"wso2carbon.pid"_s);
+    addTexts(yaml, "das_old_java",
+             profile.traits.needsJava8 ? QStringList{u"1.7"_s} : QStringList());
     addTexts(yaml, "das_id_files", profile.traits.nodeIdFiles);
     addNodes(yaml, plan);
     // Its log tells who joins.

@@ -255,6 +255,7 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
     const QString text =
         scriptHead(node) + assignment("analytics_folder"_L1, profile.analyticsFolder()) +
         assignment("address"_L1, node.ip) +
+        assignment("jdk"_L1, profile.traits.needsJava8 ? u"8"_s : u"7 or 8"_s) +
         assignment("synchronizes"_L1,
                    QString::number(int(plan.deploymentSync.kind == SyncKind::Svn))) +
         assignment("heap"_L1,

@@ -101,8 +101,9 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return u"\n"
            "## 1. Requirements\n\n"
-           "On every node:\n\n"
-           "- JDK 7 or 8, and `JAVA_HOME` for the server's user. 4 GB of memory for the "
+           "On every node:\n\n- JDK "_s +
+           (profile.traits.needsJava8 ? u"8"_s : u"7 or 8"_s) +
+           u", and `JAVA_HOME` for the server's user. 4 GB of memory for the "
            "server, 2 GB more for Spark on analyzers.\n"
            "- The product pack of exactly this version, unpacked into the installation "
            "folder and **never started**%1.\n"

@@ -36,7 +36,9 @@ QList<NodeCommand> onEach(const QList<NodePlan> &nodes, CommandOf commandOf)
 /// The runbook says more of it, in its first section.
 RunbookStep prepareNodes(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QStringList needs{Text::tr("JDK 7 or 8, and JAVA_HOME for the server's user"),
+    QStringList needs{profile.traits.needsJava8
+                          ? Text::tr("JDK 8, and JAVA_HOME for the server's user")
+                          : Text::tr("JDK 7 or 8, and JAVA_HOME for the server's user"),
                       Text::tr("%1, unpacked and never started").arg(profile.title)};
     for (const DatabaseConnection &connection : plan.connections) {
         if (connection.driverJar.isEmpty())

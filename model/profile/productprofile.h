@@ -77,6 +77,7 @@ struct ProductTraits {
                                       ///< (facts: vault, spark)
     bool statisticsInVault = false;   ///< the same of the statistics' alone (facts: vault, spark)
     bool cipherTool = true;     ///< ciphertool.sh has its settings (facts: vault, ciphertool.sh)
+    bool needsJava8 = false;    ///< else 7 serves too (facts: versions, java)
     bool haPersistence = false; ///< state is on disk (facts: event processing, state)
     QString sparkMaster;        ///< "local" or "carbon" (facts: spark, master setting)
     /// Name of event-processor.xml's single mode; empty: none (facts: event processing, modes).

@@ -171,10 +171,12 @@ private:
             names.append(trait.name);
         for (const auto &trait : kTextTraits)
             names.append(trait.name);
-        const auto values = readAttributes(names, {u"statistics-in-vault"_s, u"cipher-tool"_s});
+        const auto values =
+            readAttributes(names, {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s});
         m_profile.traits.portOffset = toNumber(values[u"port-offset"_s]);
         m_profile.traits.nodeIdFiles = values[u"node-id-files"_s].split(u' ', Qt::SkipEmptyParts);
         m_profile.traits.statisticsInVault = toBool(values[u"statistics-in-vault"_s]);
+        m_profile.traits.needsJava8 = toBool(values[u"needs-java8"_s]);
         m_profile.traits.cipherTool =
             values[u"cipher-tool"_s].isEmpty() || toBool(values[u"cipher-tool"_s]);
         for (const auto &trait : kFlagTraits)

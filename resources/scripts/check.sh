@@ -24,14 +24,14 @@ failed() { printf 'failed   %s\n' "$*"; }
 check_java() {
     java=${JAVA_HOME:-}/bin/java
     if [ -z "${JAVA_HOME:-}" ]; then
-        failed "JAVA_HOME is missing: set it to a JDK 7 or 8 for this user"
+        failed "JAVA_HOME is missing: set it to a JDK $jdk for this user"
     elif ! said=$("$java" -version 2>&1); then
-        failed "$java cannot be run: set JAVA_HOME to a JDK 7 or 8"
+        failed "$java cannot be run: set JAVA_HOME to a JDK $jdk"
     else
         version=$(printf '%s\n' "$said" | sed -n 's/.* version "\([^"]*\)".*/\1/p')
-        case $version in
-        1.7.* | 1.8.*) passed "Java $version" ;;
-        *) failed "$java is version $version, but the server runs on 7 or 8: set JAVA_HOME to such a JDK" ;;
+        case $jdk:$version in
+        7*:1.7.* | *:1.8.*) passed "Java $version" ;;
+        *) failed "$java is version $version, but the server runs on $jdk: set JAVA_HOME to such a JDK" ;;
         esac
     fi
 }

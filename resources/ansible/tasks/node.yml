@@ -31,7 +31,7 @@
     id_files: "{{ das_id_files }}"
     pid_file: "{{ das_pid_file }}"
     java_home: "{{ das_java_home }}"
-    java_versions: "{{ das_java_versions }}"
+    java_versions: "{{ das_java_versions | difference(das_old_java) | sort }}"
     service: "{{ das_unit if das_service | default(false) else '' }}"
     cluster: "{{ das_cluster }}"
     hosts_file: "{{ das_hosts_file if das_manage_hosts else '' }}"

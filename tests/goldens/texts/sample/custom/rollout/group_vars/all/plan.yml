@@ -5,6 +5,8 @@ das_cluster: "wso2.qa.das.domain"
 das_launcher: "bin/wso2server.sh"
 das_log: "repository/logs/wso2carbon.log"
 das_pid_file: "wso2carbon.pid"
+das_old_java:
+  []
 das_id_files:
   []
 das_nodes:
