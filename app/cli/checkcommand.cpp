@@ -32,6 +32,10 @@ void runCheck(const CommandArguments &arguments, CommandContext &context)
     if (arguments.flag(u"--json"_s))
         context.printJson(array);
 
+    if (!packs.source && !source.isEmpty())
+        context.message(
+            Text::tr("%1 is not on this computer, so its files and jars are not checked")
+                .arg(source));
     const auto count = [&issues](Severity severity) {
         return QString::number(std::ranges::count(issues, severity, &Issue::severity));
     };

@@ -59,7 +59,10 @@ QString reasonAgainst(const QString &versionLine)
     };
     if (std::ranges::any_of(builtInProfiles(), isOfKnownProduct))
         return Text::tr("this version of %1 is not supported").arg(versionLine);
-    if (versionLine.contains("Analytics"_L1) || versionLine.startsWith("WSO2 IoT"_L1))
+    if (versionLine.startsWith("WSO2 IoT"_L1))
+        return Text::tr("%1 contains Data Analytics Server, but is not supported yet")
+            .arg(versionLine);
+    if (versionLine.contains("Analytics"_L1))
         return Text::tr("%1 is not supported").arg(versionLine);
     return Text::tr("\"%1\" does not contain Data Analytics Server").arg(versionLine);
 }

@@ -194,6 +194,10 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     survey.copies = copiesOfDataSources(pack, profile);
     survey.withoutInsert = sectionsWithoutInsert(pack, profile);
     survey.mail = mailOf(pack, profile);
+    survey.hasQuorum = valueOf(pack, profile, u"quorum.enabled"_s) == "true"_L1;
+    const QString config = valueOf(pack, profile, u"registry.config.instance"_s);
+    survey.hasOneRegistry =
+        !config.isEmpty() && config == valueOf(pack, profile, u"registry.governance.instance"_s);
     lookAtSecrets(pack, profile, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))

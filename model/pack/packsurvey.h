@@ -49,6 +49,8 @@ struct PackSurvey {
     QStringList withoutInsert;       ///< sections of rdbms-config.xml that cannot write a record
     /// Who sends e-mails, and by which server: "das@a.example, smtp.a.example"; empty as it comes.
     QString mail;
+    bool hasQuorum = false;             ///< static-quorum is on (facts: clustering, split brain)
+    bool hasOneRegistry = false;        ///< both mounts lead to one database
     bool hasStockAdministrator = false; ///< whose password is that of every pack
     bool hasStockKeyPassword = false;
     std::optional<ServerCertificate> certificate;

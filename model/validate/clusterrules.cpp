@@ -244,7 +244,8 @@ void minimumHaRoles(const RuleInput &input, Issues &issues)
 
 void splitBrain(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.pattern == Pattern::MinimumHa && input.plan.nodes.size() == 2)
+    if (input.plan.pattern == Pattern::MinimumHa && input.plan.nodes.size() == 2 &&
+        std::ranges::none_of(input.packs.homes, &PackSurvey::hasQuorum))
         issues.add(u"pattern"_s, Text::tr("Two nodes risk a split brain"),
                    Text::tr("If the network between them fails, both become active and publish "
                             "each event twice."),

@@ -222,6 +222,30 @@ void membershipUnknown(const RuleInput &input, Issues &issues)
     }
 }
 
+/// Import leaves such a member out of the plan (facts: clustering, split brain).
+void quorumMember(const RuleInput &input, Issues &issues)
+{
+    if (input.plan.nodes.size() == 2 &&
+        std::ranges::any_of(input.packs.homes, &PackSurvey::hasQuorum))
+        issues.add(u"cluster/domain"_s,
+                   Text::tr("The server that counts for the quorum is not in the plan"), {},
+                   byHand(Text::tr("If you change the domain or an address, change it there too")));
+}
+
+/// (facts: registry, changed mounts)
+void mountMoves(const RuleInput &input, Issues &issues)
+{
+    const auto keepsMount = [](const PackSurvey &home) {
+        return home.hasOneRegistry && (home.nodeId || home.processId);
+    };
+    if (input.plan.databases.configRegistry.isPlanned() &&
+        std::ranges::any_of(input.packs.homes, keepsMount))
+        issues.add(u"databases/configRegistry/name"_s,
+                   Text::tr("Nodes that have run keep their config registry in the old database"),
+                   Text::tr("The local registry remembers the mount."),
+                   byHand(Text::tr("Use separate databases only for a new cluster")));
+}
+
 /// Either receiver may become the active one, which sends the alerts (facts: event processing,
 /// alerts).
 void mailDiffers(const RuleInput &input, Issues &issues)
@@ -370,6 +394,8 @@ constexpr std::array kPackRules{
     Rule{"pack.datasources", Severity::Warning, copiesOfDataSources, "files, datasource files"},
     Rule{"pack.store-queries", Severity::Warning, storeQueriesMissing, "databases, older settings"},
     Rule{"pack.membership", Severity::Warning, membershipUnknown, "clustering, members"},
+    Rule{"pack.quorum", Severity::Hint, quorumMember, "clustering, split brain"},
+    Rule{"pack.mount", Severity::Warning, mountMoves, "registry, changed mounts"},
     Rule{"pack.mail", Severity::Warning, mailDiffers, "event processing, alerts"},
     Rule{"pack.configured", Severity::Warning, configured, "versions, product packs"},
     Rule{"pack.driver", Severity::Warning, driversMissing, "databases, drivers"},

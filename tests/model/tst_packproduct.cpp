@@ -95,7 +95,7 @@ private slots:
         row("another product", "WSO2 API Manager v2.1.0",
             u"does not contain Data Analytics Server"_s);
         row("built on DAS", "WSO2 IoT Server Analytics v3.1.0",
-            u"WSO2 IoT Server Analytics v3.1.0 is not supported"_s);
+            u"WSO2 IoT Server Analytics v3.1.0 contains Data Analytics Server, but is not supported yet"_s);
         row("integrator alone", "WSO2 Enterprise Integrator v6.1.1",
             u"contains only the integrator"_s, u"conf"_s);
         row("nothing in the file", "", u"does not contain Data Analytics Server"_s);

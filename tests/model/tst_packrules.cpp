@@ -406,6 +406,19 @@ void TestPackRules::aIssueForEachTrace_data()
         });
     row("a scheme that only the nodes have", {u"warning pack.membership source"_s}, u"membership"_s,
         [](ClusterPlan &p, PackSurveys &) { p.cluster.membership = Membership::Keep; });
+    row("a member that only counts", {u"hint pack.quorum cluster/domain"_s}, u"quorum"_s,
+        [home](ClusterPlan &p, PackSurveys &packs) {
+            p = samplePlan(Pattern::MinimumHa, p.product);
+            home(p, packs, 0).hasQuorum = true;
+        });
+    row("a config registry for nodes that have run",
+        {u"warning pack.mount databases/configRegistry/name"_s}, u"old database"_s,
+        [home](ClusterPlan &p, PackSurveys &packs) {
+            p.databases.configRegistry.name = u"configdb"_s;
+            PackSurvey &survey = home(p, packs, 0);
+            survey.hasOneRegistry = true;
+            survey.processId = 1;
+        });
     row("hazelcast.xml",
         {u"warning pack.hazelcast source"_s, u"warning pack.hazelcast nodes/0/home"_s},
         u"hazelcast.xml"_s, [home](ClusterPlan &p, PackSurveys &packs) {

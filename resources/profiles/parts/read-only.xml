@@ -5,6 +5,8 @@
           at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='datasource']"/>
     <read id="quorum.enabled" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/static-quorum/@enabled"/>
     <read id="registry.own" file="registry.xml" at="/wso2registry/currentDBConfig"/>
+    <read id="registry.governance.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/instanceId"/>
+    <read id="registry.config.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/config']/instanceId"/>
     <read id="ha.worker" file="event-processor.xml" at="/eventProcessorConfiguration/mode[@name='HA']/nodeType/worker/@enable"/>
     <read id="users.store" file="user-mgt.xml" at="/UserManager/Realm/UserStoreManager/@class"/>
     <read id="admin.name" file="user-mgt.xml" at="/UserManager/Realm/Configuration/AdminUser/UserName"/>
