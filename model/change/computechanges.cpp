@@ -242,7 +242,11 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         m_copies = std::move(*copies);
     }
     changes.files.append(*m_copies);
-    if (m_plan.cluster.secureVault) {
+    const auto isOfVault = [](const FileChange &file) {
+        return file.path.contains("/security/cipher-"_L1);
+    };
+    if (m_plan.cluster.secureVault &&
+        (!m_names->isVaultEncrypted || std::ranges::any_of(changes.files, isOfVault))) {
         if (const Result<> stored = storePasswords(m_profile, m_pack, changes); !stored)
             return tl::unexpected(stored.error());
     }

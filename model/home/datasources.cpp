@@ -37,7 +37,8 @@ DataSource dataSourceAt(const HomeXml &xml, int element)
             source.user = xml.child(configuration, "username"_L1);
             source.driver = xml.child(configuration, "driverClassName"_L1);
             source.pool = xml.child(configuration, "maxActive"_L1);
-            source.hasPasswordInVault = xml.child(configuration, "password"_L1).isInVault;
+            for (const int password : xml.children(configuration, "password"_L1))
+                source.alias = xml.aliasOf(password);
             source.properties = hadoopProperties(xml, configuration);
         }
     }

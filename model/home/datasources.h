@@ -18,8 +18,8 @@ struct DataSource {
     HomeValue url;
     HomeValue user;
     HomeValue driver;
-    HomeValue pool; ///< the most connections it opens
-    bool hasPasswordInVault = false;
+    HomeValue pool;                      ///< the most connections it opens
+    QString alias;                       ///< of its password in Secure Vault
     QMap<QString, HomeValue> properties; ///< of HBASE and HDFS
 };
 

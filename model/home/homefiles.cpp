@@ -1,5 +1,6 @@
 #include "home/homefiles.h"
 
+#include "document/ciphertext.h"
 #include "document/planedit.h"
 
 #include <QCoreApplication>
@@ -47,11 +48,6 @@ Result<std::optional<HomeXml>> readXml(const PackSource &pack, const QString &pa
     return std::optional(HomeXml{*std::move(*source), *std::move(index), lines});
 }
 
-bool isAlias(const XmlAttribute &attribute)
-{
-    return attribute.name.endsWith(":secretAlias"_L1);
-}
-
 } // namespace
 
 Place HomeXml::placeOf(int element) const
@@ -82,9 +78,17 @@ HomeValue HomeXml::child(int element, QLatin1StringView name) const
 
 HomeValue HomeXml::text(int element) const
 {
-    const XmlElement &found = index.element(element);
-    const bool isInVault = std::ranges::any_of(found.attributes, isAlias);
-    return {isInVault ? QString() : found.text, placeOf(element), true, isInVault};
+    const bool isInVault = !aliasOf(element).isEmpty();
+    return {isInVault ? QString() : index.element(element).text, placeOf(element), true, isInVault};
+}
+
+QString HomeXml::aliasOf(int element) const
+{
+    for (const XmlAttribute &attribute : index.element(element).attributes) {
+        if (attribute.name.endsWith(":secretAlias"_L1))
+            return attribute.value;
+    }
+    return {};
 }
 
 Result<HomeFiles> HomeFiles::load(const PackSource &pack, const ProductProfile &profile)
@@ -123,6 +127,9 @@ Result<> HomeFiles::take(const PackSource &pack, const ProductProfile &profile)
         m_properties = propertyEntries(*m_spark);
     // It only tells roles and the heap size, which may be unknown.
     m_launcher = decoded(pack, DocumentKind::Shell, profile.launcher).value_or(std::nullopt);
+    m_cipherText =
+        decoded(pack, DocumentKind::CipherText, folder + u"security/cipher-text.properties"_s)
+            .value_or(std::nullopt);
     return {};
 }
 
@@ -206,6 +213,11 @@ QStringList HomeFiles::dataSourceFiles() const
             files.append(file);
     }
     return files;
+}
+
+bool HomeFiles::isEncrypted(const QString &alias) const
+{
+    return m_cipherText && !alias.isEmpty() && das::isEncrypted(*m_cipherText, alias);
 }
 
 HomeValue HomeFiles::javaOption(const QString &option) const

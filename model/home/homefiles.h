@@ -42,6 +42,8 @@ struct HomeXml {
     /// The text of the first child of that name.
     HomeValue child(int element, QLatin1StringView name) const;
     HomeValue text(int element) const;
+    /// Its name in Secure Vault; empty if it has none.
+    QString aliasOf(int element) const;
 };
 
 /// The configuration of one home, read once. Files are named below the folder of the configuration:
@@ -65,6 +67,8 @@ public:
     QStringList dataSourceFiles() const;
     /// The value of an option of the launcher's java command: "-Xmx", "-Dname".
     HomeValue javaOption(const QString &option) const;
+    /// Whether cipher-text.properties holds the password of that alias encrypted.
+    bool isEncrypted(const QString &alias) const;
 
 private:
     Result<> take(const PackSource &pack, const ProductProfile &profile);
@@ -76,6 +80,7 @@ private:
     std::optional<SourceText> m_spark;
     QList<PropertyEntry> m_properties; ///< of Spark
     std::optional<SourceText> m_launcher;
+    std::optional<SourceText> m_cipherText;
 };
 
 } // namespace das

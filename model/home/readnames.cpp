@@ -36,7 +36,8 @@ void takeSources(const HomeFiles &files, const HomeValues &values, const QList<D
             source->fileName != (isOwn ? "master-datasources.xml"_L1 : shared->file);
         names.sources.insert(isOwn ? u"local"_s : QString(shared->key),
                              {source->name, source->jndiName, source->url.text,
-                              isElsewhere ? source->fileName : QString(), source->user.text});
+                              isElsewhere ? source->fileName : QString(), source->user.text,
+                              source->alias});
         if (isOwn)
             own = source;
     }
@@ -105,6 +106,10 @@ HomeNames namesOf(const HomeFiles &files, const HomeValues &values, const Produc
     names.modesBeforeHa = modesBeforeHa(files);
     const HomeValue count = values.value(u"tasks.serverCount"_s);
     names.taskServerCount = count.isThere ? count.text.trimmed().toInt() : -1;
+    names.isVaultEncrypted = std::ranges::any_of(
+        sources, [&files](const DataSource &source) { return files.isEncrypted(source.alias); });
+    names.hasPlainSvnPassword =
+        values.value(u"sync.enabled"_s).text == "true"_L1 && !values.value(u"vault.sync"_s).isThere;
     names.hasOwnScheme = hasOwnScheme(values);
     names.hasAddressOfStart = hasAddressOfStart(values);
     names.isInHa = isClustered(values) && isHaWorkerHome(files, values);

@@ -109,7 +109,7 @@ void seeVault(qsizetype node, ImportNotes &notes)
     const QList<DataSource> &sources = notes.homes[node].sources;
     if (sources.isEmpty())
         return;
-    const auto aliased = std::ranges::find_if(sources, &DataSource::hasPasswordInVault);
+    const auto aliased = std::ranges::find_if_not(sources, &QString::isEmpty, &DataSource::alias);
     const bool isInUse = aliased != sources.end();
     notes.see(
         node, u"cluster/secureVault"_s,

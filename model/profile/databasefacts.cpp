@@ -54,6 +54,24 @@ QString vaultFlagOf(TableSource tables)
     return u"vault.isOn"_s;
 }
 
+/// Returns whether the password is in the vault. One that is encrypted already gets only those of
+/// new datasources: any other would stay plain text there, and the next start would fail (facts:
+/// vault, ciphertool.sh).
+bool addVaultFacts(Facts &facts, const Opened &opened, const SourceName &source,
+                   const HomeNames &names)
+{
+    const bool hasAlias = !source.alias.isEmpty();
+    const bool getsAlias = !hasAlias && facts.hold(vaultFlagOf(opened.tables)) &&
+                           (!names.isVaultEncrypted || source.url.isEmpty());
+    const bool isInVault = getsAlias || (hasAlias && facts.hold(u"vault.isOn"_s));
+    facts.texts.insert(opened.key + u".alias"_s,
+                       hasAlias ? source.alias
+                                : u"Datasources.%1.Configuration.Password"_s.arg(source.name));
+    facts.flags.insert(opened.key + u".getsAlias"_s, getsAlias);
+    facts.flags.insert(opened.key + u".isInVault"_s, isInVault);
+    return isInVault;
+}
+
 /// The URL as the home has it, where that means the same. Only the account's password is taken out:
 /// without that of a keystore the driver could not read it.
 QString urlFor(const Opened &opened, const SourceName &source)
@@ -97,7 +115,7 @@ void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &nod
         const QString key = opened.key + u'.';
         const SourceName source = names.sources.value(opened.key);
         const std::optional<QString> password = passwordFor(opened, plan, secrets, source);
-        const bool isInVault = facts.hold(vaultFlagOf(opened.tables));
+        const bool isInVault = addVaultFacts(facts, opened, source, names);
         add(key + u"source"_s, source.name);
         add(key + u"jndiName"_s, source.jndiName);
         const QString url = urlFor(opened, source);

@@ -66,6 +66,12 @@ bool vaultCoversStatistics(const Source &from)
            (from.plan.cluster.secureVault && from.profile.traits.statisticsInVault);
 }
 
+bool isSvnInVault(const Source &from)
+{
+    return from.plan.cluster.secureVault &&
+           !(from.names.isVaultEncrypted && from.names.hasPlainSvnPassword);
+}
+
 QString svnPassword(const Source &from)
 {
     return from.secrets.value(kSvnPasswordName);
@@ -91,9 +97,7 @@ const TextFact kTexts[] = {
      [](const Source &from) { return QString::number(9443 + from.node.portOffset); }},
     {"hbase.source"_L1, [](const Source &from) { return from.names.hbaseSource; }},
     {"svn.password"_L1,
-     [](const Source &from) {
-         return from.plan.cluster.secureVault ? kInVault : svnPassword(from);
-     }},
+     [](const Source &from) { return isSvnInVault(from) ? kInVault : svnPassword(from); }},
     {"vault.svnPassword"_L1, svnPassword},
     {"vault.configuration"_L1, vaultConfiguration},
     {"sync.enabled"_L1,
@@ -181,6 +185,8 @@ const FlagFact kFlags[] = {
     {"svn.hasPassword"_L1,
      [](const Source &from) { return from.secrets.contains(kSvnPasswordName); }},
     {"vault.isOn"_L1, [](const Source &from) { return from.plan.cluster.secureVault; }},
+    {"vault.isEncrypted"_L1, [](const Source &from) { return from.names.isVaultEncrypted; }},
+    {"svn.isInVault"_L1, isSvnInVault},
     {"vault.coversStores"_L1, vaultCoversStores},
     {"vault.coversStatistics"_L1, vaultCoversStatistics},
     // What the plan does not say, or what the home has already, stays as it is.

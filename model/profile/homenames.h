@@ -16,6 +16,7 @@ struct SourceName {
     QString url = {};       ///< as it stands there; empty in a stock pack
     QString elsewhere = {}; ///< the name of its file, where that is none that is edited
     QString user = {};      ///< who opens it there
+    QString alias = {};     ///< of its password in Secure Vault
 };
 
 /// A remote instance of registry.xml.
@@ -31,13 +32,15 @@ struct HomeNames {
     QMap<QString, SourceName> sources;                     ///< by purpose: "local", "users", ...
     QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s; ///< of the events
     InstanceName registry;                                 ///< behind /_system/governance
-    InstanceName configRegistry; ///< behind /_system/config, where that is another database
-    QString configMountInstance; ///< what mounts /_system/config from the same database
-    QSet<QString> settledStores; ///< record stores beside EVENT_STORE that lie where all see them
-    QSet<QString> members;       ///< well-known members, "host:port"
-    QStringList modesBeforeHa;   ///< of the event processor, enabled and in front of HA
-    bool hasOwnScheme = false;   ///< of membership, such as that of a cloud
-    int taskServerCount = -1;    ///< -1: none stands there
+    InstanceName configRegistry;   ///< behind /_system/config, where that is another database
+    QString configMountInstance;   ///< what mounts /_system/config from the same database
+    QSet<QString> settledStores;   ///< record stores beside EVENT_STORE that lie where all see them
+    QSet<QString> members;         ///< well-known members, "host:port"
+    QStringList modesBeforeHa;     ///< of the event processor, enabled and in front of HA
+    bool hasOwnScheme = false;     ///< of membership, such as that of a cloud
+    bool isVaultEncrypted = false; ///< ciphertool.sh has run
+    bool hasPlainSvnPassword = false;
+    int taskServerCount = -1; ///< -1: none stands there
     // Of homes that are in a cluster already:
     bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts
     bool isInHa = false;            ///< whose presentation port nobody opens

@@ -53,6 +53,18 @@ void addSource(Homes &homes, const QString &conf, const QString &database, const
     }
 }
 
+/// The metrics stay outside of it.
+void addOwnVault(Homes &homes, const QString &conf)
+{
+    if (!homes.opened.profile->traits.cipherTool)
+        return;
+    for (const QString &file : {kMaster, kStores})
+        homes.editAll(conf + file, uR"((<username>root</username>\s*<password)>[^<]*)"_s,
+                      uR"(\1 svns:secretAlias="Own">password)"_s);
+    for (const auto &home : homes.edited)
+        home->files.insert(conf + u"security/cipher-text.properties"_s, "Own=Y2lwaGVy\n");
+}
+
 const QList<Shape> &shapes()
 {
     static const QList<Shape> all{
@@ -121,6 +133,7 @@ const QList<Shape> &shapes()
              everywhere(homes, conf, u"jdbc:mysql://[^<]*/(\\w+)"_s,
                         u"jdbc:h2:/shared/\\1;AUTO_SERVER=TRUE"_s);
          }},
+        {"an encrypted vault with own aliases, and not for all", addOwnVault},
         {"Oracle, an account for each purpose",
          [](Homes &homes, const QString &conf) {
              const QString url = u"jdbc:oracle:thin:@ora.example:1521/das"_s;

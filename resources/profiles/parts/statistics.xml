@@ -13,17 +13,17 @@
         <set id="statisticsDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/validationQuery"
              value="${statistics.validationQuery}" when="statistics.needsQuery" why="Test query for this type of database"/>
         <set id="vault.statistics.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"
-             when="vault.coversStatistics" why="Declares the prefix of the aliases"/>
+             when="statistics.getsAlias" why="Declares the prefix of the aliases"/>
         <set id="vault.statisticsDb" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/password/@svns:secretAlias"
-             value="Datasources.${statistics.source}.Configuration.Password" when="vault.coversStatistics" why="The password's alias in Secure Vault"/>
+             value="${statistics.alias}" when="statistics.getsAlias" why="The password's alias in Secure Vault"/>
     </file>
     <file path="${product.configuration}/security/cipher-tool.properties" kind="properties" when="vault.coversStatistics statistics.isPlanned">
-        <uncomment id="vault.tool.statisticsDb" at="Datasources.${statistics.source}.Configuration.Password"
+        <uncomment id="vault.tool.statisticsDb" at="${statistics.alias}"
                    value="${vault.configuration}/datasources/stats-datasources.xml//datasources-configuration/datasources/datasource[name='${statistics.source}']/definition[@type='RDBMS']/configuration/password,false"
-                   why="The location of the password, for ciphertool.sh"/>
+                   when="statistics.getsAlias" why="The location of the password, for ciphertool.sh"/>
     </file>
     <file path="${product.configuration}/security/cipher-text.properties" kind="cipher-text" when="vault.coversStatistics statistics.isPlanned">
-        <uncomment id="vault.text.statisticsDb" at="Datasources.${statistics.source}.Configuration.Password"
-                   value="${statistics.plainPassword}" secret="true" when="statistics.hasPassword" why="The password, before ciphertool.sh encrypts it"/>
+        <uncomment id="vault.text.statisticsDb" at="${statistics.alias}"
+                   value="${statistics.plainPassword}" secret="true" when="statistics.isInVault statistics.hasPassword" why="The password, before ciphertool.sh encrypts it"/>
     </file>
 </part>
