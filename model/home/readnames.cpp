@@ -113,6 +113,7 @@ HomeNames namesOf(const HomeFiles &files, const HomeValues &values, const Produc
     names.hasOwnScheme = hasOwnScheme(values);
     names.hasAddressOfStart = hasAddressOfStart(values);
     names.isInHa = isClustered(values) && isHaWorkerHome(files, values);
+    names.isPresenter = eventProcessorMode(files).text == "HA"_L1 && !isHaWorkerHome(files, values);
     names.hasLocalSpark =
         isClustered(values) && values.value(u"spark.master"_s).text.trimmed() == "local"_L1;
     return names;

@@ -194,6 +194,7 @@ const FlagFact kFlags[] = {
      [](const Source &from) { return from.plan.cluster.membership == Membership::Wka; }},
     {"cluster.listsMembers"_L1, listsMembers},
     {"node.hasAddressOfStart"_L1, [](const Source &from) { return from.names.hasAddressOfStart; }},
+    {"node.isPresenter"_L1, [](const Source &from) { return from.names.isPresenter; }},
     {"node.isInHa"_L1, [](const Source &from) { return from.names.isInHa; }},
     {"eventsWo.isOpen"_L1,
      [](const Source &from) { return !from.names.settledStores.contains(u"EVENT_STORE_WO"_s); }},

@@ -44,6 +44,7 @@ struct HomeNames {
     // Of homes that are in a cluster already:
     bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts
     bool isInHa = false;            ///< whose presentation port nobody opens
+    bool isPresenter = false;       ///< in HA mode, but no worker (facts: event processing, modes)
     bool hasLocalSpark = false;     ///< "local" serves as well as "carbon" there
 };
 

@@ -414,6 +414,21 @@ private slots:
             imported->issues.first().fix.label.contains("Also in analytics-datasources.xml"_L1));
     }
 
+    void a_presenter_stays_in_ha_mode()
+    {
+        Homes homes(samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
+        const QString file = u"repository/conf/event-processor.xml"_s;
+        const qsizetype node = homes.plan.nodes.size() - 1;
+        homes.edit(
+            node, file, u"<mode name=\"HA\" enable=\"false\">"_s,
+            u"<mode name=\"HA\" enable=\"true\"><nodeType><worker enable=\"false\"/></nodeType>"_s);
+        const Result<NodeChanges> changes =
+            computeChanges(*homes.opened.profile, homes.plan, homes.plan.nodes[node],
+                           test::kHomeSecrets, *homes.edited[node]);
+        QVERIFY_OK(changes);
+        QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
+    }
+
     void renamed_server_is_recognised()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));

@@ -1,4 +1,4 @@
-<!-- The first enabled mode wins. HA runs on two receivers and nowhere else; every other node stays in single mode
+<!-- The first enabled mode wins. HA runs on two receivers and nowhere else; every other node stays in single mode, or a presenter
      (facts: event processing, modes). -->
 <part>
     <file path="${product.configuration}/event-processor.xml" kind="xml">
@@ -6,6 +6,8 @@
              for-each="eventProcessor.modesBeforeHa" when="node.isHaWorker" why="The first enabled mode wins, and HA comes later"/>
         <set id="ha.on" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="true" when="node.isHaWorker"
              why="One receiver is active, the other is on standby"/>
+        <set id="ha.worker" at="/eventProcessorConfiguration/mode[@name='HA']/nodeType/worker/@enable" value="true"
+             when="node.isHaWorker node.isPresenter" why="One receiver is active, the other is on standby"/>
         <set id="ha.eventSync" at="/eventProcessorConfiguration/mode[@name='HA']/eventSync/hostName" value="${node.ip}"
              when="node.isHaWorker" why="Address for event sync with the other receiver"/>
         <set id="ha.management" at="/eventProcessorConfiguration/mode[@name='HA']/management/hostName" value="${node.ip}"
@@ -18,9 +20,9 @@
              when="node.isHaWorker product.hasHaPersistence" why="Persists event-processing state"/>
         <set id="ha.distributedOff" at="/eventProcessorConfiguration/mode[@name='Distributed']/@enable" value="false" default="false"
              why="Requires a Storm cluster"/>
-        <set id="single.haOff" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="false" default="false" when="!node.isHaWorker"
+        <set id="single.haOff" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="false" default="false" when="!node.isHaWorker !node.isPresenter"
              why="HA mode supports two receivers"/>
         <set id="single.on" at="/eventProcessorConfiguration/mode[@name='${product.singleMode}']/@enable" value="true" default="true"
-             when="!node.isHaWorker product.hasSingleMode" why="One mode must be enabled"/>
+             when="!node.isHaWorker !node.isPresenter product.hasSingleMode" why="One mode must be enabled"/>
     </file>
 </part>

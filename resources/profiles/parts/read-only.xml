@@ -7,7 +7,6 @@
     <read id="registry.own" file="registry.xml" at="/wso2registry/currentDBConfig"/>
     <read id="registry.governance.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/instanceId"/>
     <read id="registry.config.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/config']/instanceId"/>
-    <read id="ha.worker" file="event-processor.xml" at="/eventProcessorConfiguration/mode[@name='HA']/nodeType/worker/@enable"/>
     <read id="users.store" file="user-mgt.xml" at="/UserManager/Realm/UserStoreManager/@class"/>
     <read id="admin.name" file="user-mgt.xml" at="/UserManager/Realm/Configuration/AdminUser/UserName"/>
     <read id="admin.password" file="user-mgt.xml" at="/UserManager/Realm/Configuration/AdminUser/Password" secret="true"/>
