@@ -65,6 +65,14 @@ Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
     return homes;
 }
 
+/// No server runs as root: where root owns a file, the server reads it through its group.
+int modeFor(const QString &target, int mode)
+{
+    const std::optional<struct stat> status = statusOf(target).value_or(std::nullopt);
+    const bool needsGroup = status && status->st_uid == 0 && status->st_gid != 0;
+    return needsGroup ? mode | int(status->st_mode & S_IRGRP) : mode;
+}
+
 /// Makes both copies of a file, as it is and as it will be.
 Result<> saveFile(BackupSet &set, const PendingFile &file)
 {
@@ -83,8 +91,8 @@ Result<> saveFile(BackupSet &set, const PendingFile &file)
     if (const Result<> copied = isNew ? Result<>() : copyFile(*target, set.saved(saved));
         !copied || saved.after.isEmpty())
         return copied;
-    return writeFileLike(isNew ? ownerModel(set.home) : *target, file.mode, set.written(saved),
-                         qUncompress(file.compressed));
+    return writeFileLike(isNew ? ownerModel(set.home) : *target, modeFor(*target, file.mode),
+                         set.written(saved), qUncompress(file.compressed));
 }
 
 } // namespace

@@ -87,10 +87,19 @@ compare_without() { # PATH LINES SHA256
     [ "$(sed "$blanks" <"$home/$1" | hash_of_input)" != "$3" ] || is_alike=1
 }
 
+# No server runs as root: where root owns a file, the server reads it through its group.
+close_to_others() { # FILE
+    if [ -n "$(find "$1" -prune -user 0 ! -group 0)" ]; then
+        chmod g-wx,o= -- "$1"
+    else
+        chmod go= -- "$1"
+    fi
+}
+
 # A file that came here by unzip may stand open to others although it holds a password.
 close_file() { # MODE BEFORE AFTER PATH
     case $1 in
-    *00) [ "$(hash_of "$home/$4")" != "$3" ] || chmod go= -- "$home/$4" ;;
+    *00) [ "$(hash_of "$home/$4")" != "$3" ] || close_to_others "$home/$4" ;;
     esac
 }
 
@@ -208,7 +217,7 @@ write_copy() { # MODE COPY SOURCE
     if [ -f "$stock" ]; then
         cp -p -- "$stock" "$2" || return 1
         case $1 in
-        *00) chmod go= "$2" || return 1 ;;
+        *00) close_to_others "$2" || return 1 ;;
         esac
     else
         cp -p -- "$home/bin/version.txt" "$2" && chmod "$1" "$2" || return 1

@@ -537,6 +537,30 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
+    void a_server_that_reads_through_its_group_can_go_on_reading()
+    {
+        if (::geteuid() != 0)
+            QSKIP("only root has such files");
+        setUpByHand();
+        const QString file = kConf + u"datasources/master-datasources.xml"_s;
+        const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
+        const QFile::Permissions hardened = kPrivateFile | QFile::ReadGroup;
+        for (const QString &node : nodes) {
+            QCOMPARE(::chown(qPrintable(home(node) + file), 0, 65534), 0);
+            QVERIFY(QFile::setPermissions(home(node) + file, hardened));
+        }
+        import();
+        qputenv(kDatabasePasswordVariable, "New-Secret");
+        bundle(nodes[0]);
+        QCOMPARE(applyBundle(nodes[0]).exitCode, 0);
+        QCOMPARE(runVerb({u"apply"_s, planFile(), u"--node"_s, nodes[1]}).exitCode, int(ExitDone));
+        for (const QString &node : nodes) {
+            QVERIFY(readFile(home(node) + file).value().contains("New-Secret"));
+            QCOMPARE(QFile::permissions(home(node) + file) & (QFile::ReadGroup | QFile::ReadOther),
+                     QFile::ReadGroup);
+        }
+    }
+
     void a_folder_of_the_same_name_is_not_the_node()
     {
         setUpByHand();
