@@ -50,8 +50,10 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
     if (!pack)
         return tl::unexpected(pack.error());
     const QDir root((*pack)->describe({}));
-    QStringList paths{profile.launcher};
+    QStringList paths;
     for (const QString &folder : peerPaths(profile)) {
+        if (QFileInfo(root.filePath(folder)).isFile())
+            paths.append(folder);
         QDirIterator files(root.filePath(folder), QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext())
             paths.append(root.relativeFilePath(files.next()));
@@ -87,11 +89,14 @@ bool isForOthers(const ProductProfile &profile, const QString &path)
 void giveOwnAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
                       const NodePlan &node)
 {
-    static const QStringList names{u"carbon.xml"_s,
+    static const QStringList names{u"axis2.xml"_s,
+                                   u"carbon.xml"_s,
                                    u"catalina-server.xml"_s,
                                    u"data-bridge-config.xml"_s,
                                    u"event-processor.xml"_s,
+                                   u"hazelcast.properties"_s,
                                    u"jmx.xml"_s,
+                                   u"metrics.xml"_s,
                                    u"spark-defaults.conf"_s,
                                    u"wso2server.sh"_s};
     for (QString NodePlan::*address :
@@ -102,12 +107,16 @@ void giveOwnAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &
         if ((peer.*address).isEmpty() || peer.*address == "localhost"_L1 ||
             (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, isOfAnother)))
             continue; // such as that of a load balancer
-        const QRegularExpression word(
-            u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(peer.*address)));
+        const QString word =
+            u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(peer.*address));
         const QString own = (node.*address).isEmpty() ? node.ip : node.*address;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            if (names.contains(path.section(u'/', -1)))
-                bytes = QString::fromLatin1(bytes).replace(word, own).toLatin1();
+            const QString name = path.section(u'/', -1);
+            const QString noMember = name == "axis2.xml"_L1 ? u"(?<!<hostName>)"_s : QString();
+            if (names.contains(name))
+                bytes = QString::fromLatin1(bytes)
+                            .replace(QRegularExpression(noMember + word), own)
+                            .toLatin1();
         }
     }
 }
@@ -160,9 +169,12 @@ Result<> takeOver(const QString &path, const QByteArray &bytes, const PackSource
 
 QStringList peerPaths(const ProductProfile &profile)
 {
-    const QString server = profile.analyticsFolder();
+    const QString folder = profile.analyticsFolder();
+    const QString server = folder.isEmpty() ? folder : folder + u'/';
     return {profile.configuration,
-            (server.isEmpty() ? server : server + u'/') + u"repository/resources/security"_s,
+            server + u"repository/resources/security"_s,
+            server + u"repository/deployment/server/userstores"_s,
+            server + u"bin/load-spark-env-vars.sh"_s,
             profile.driverFolder,
             profile.bundleFolder,
             QDir::cleanPath(profile.bundleFolder + u"/../patches"_s),

@@ -28,6 +28,7 @@ using test::runVerb;
 namespace {
 
 const QString kConf = u"/repository/conf/"_s;
+const QString kUserStore = u"/repository/deployment/server/userstores/CORP.xml"_s;
 const QString kKeystore = u"/repository/resources/security/own.jks"_s;
 
 void put(const QString &path, const QByteArray &bytes)
@@ -142,6 +143,8 @@ class TestSnapshots : public QObject {
         put(home(peer) + kConf + u"analytics/local-shard-allocation-config.conf"_s, "0,NORMAL");
         put(home(peer) + u"/repository/components/patches/patch0000/a.jar"_s, "backup");
         put(home(peer) + u"/repository/components/patches/patch0042/a.jar"_s, "patched");
+        put(home(peer) + kUserStore, "<UserStoreManager/>");
+        put(home(peer) + kConf + u"hazelcast.properties"_s, "a=" + m_plan.node(peer)->ip.toUtf8());
         put(home(peer) + kConf + u"etc/jmx.xml"_s,
             "<HostName>" + m_plan.node(peer)->ip.toUtf8() + "</HostName>");
     }
@@ -149,11 +152,12 @@ class TestSnapshots : public QObject {
     void verifyIsLike(const QString &peer) const
     {
         const QString added = home(u"indexer3"_s);
-        for (const QString &file : {kKeystore, kConf + u"user-mgt.xml"_s,
+        for (const QString &file : {kKeystore, kUserStore, kConf + u"user-mgt.xml"_s,
                                     u"/repository/components/patches/patch0042/a.jar"_s})
             QCOMPARE(readFile(added + file), readFile(home(peer) + file));
         QCOMPARE(readFile(added + kConf + u"etc/jmx.xml"_s).value(),
                  "<HostName>192.0.2.99</HostName>");
+        QCOMPARE(readFile(added + kConf + u"hazelcast.properties"_s).value(), "a=192.0.2.99");
         QVERIFY(!QFile::permissions(added + kKeystore).testFlag(QFile::ReadOther));
         const QByteArray axis2 = readFile(added + kConf + u"axis2/axis2.xml"_s).value();
         QVERIFY(axis2.contains("\"localMemberHost\">192.0.2.99<"));
