@@ -68,7 +68,7 @@ function measure(kind, lead, rest,    end) {
             skip = RSTART + RLENGTH - 1
             size = end - 1 - skip
         }
-    } else if (kind == "line" && match(rest, /^[^\n]*/)) {
+    } else if (kind == "line" && match(rest, /^([^\n]*\\\r?\n)*[^\n]*/)) {
         size = RLENGTH
         if (substr(rest, 1, size) ~ /^\[.*\][ \t\r]*$/ && match(rest, /^[^\n]*\]/)) {
             skip = 1 # the brackets tell that it is not encrypted yet
@@ -121,11 +121,13 @@ function hidden(whole,    end, word, gap, quote, rest) {
         hide("<!--", "comment")
     } else {
         hide(end "=\\\\?" quote, "quoted")
+        hide("[$][{]" word ":?[=-]", "^[^}\n]+")
+        hide("[ \t]--?[a-z]*pass(word)?[ \t]+", "^[^ \t\r\n]+")
         hide("(echo|printf)[ \t]", "echo")
         hide("\n[ \t#!]*(export[ \t]+)?([a-z_][a-z0-9_.-]*)?" end "([ \t]*[=:][ \t]*|[ \t]+)", "line")
         hide("\n[ \t]*#+[ \t]", "remark")
     }
-    hide("-d" word "=", "^[^ \t\r\n\"\047<>\\\\]+")
+    hide("-d" word "=", "^([^ \t\r\n\"\047<>\\\\]|\\\\[^ \t\r\n\"\047<>])+")
     hide("(&amp;|[?&;:,(> \t\n])" word "=", "option")
     hide("://[^ \t\r\n/:@\"\047<>]*:", "^[^ \t\r\n/\"\047<>]+@")
     hide("jdbc:oracle:[a-z]+:[^ \t\r\n/@\"\047<>]+/", "^[^ \t\r\n<>@]+@")

@@ -209,11 +209,13 @@ private slots:
               "<url>jdbc:mysql://(host=db,password=Qq)/a</url>",
               "<a url='b?password=Qq'/><!-- token=Zz-->"})
             row("repository/conf/carbon.xml", text);
-        for (const char *text : {"spark.authenticate.secret  Qq Zz", "a.password = Qq\\Zz\r\n",
+        for (const char *text : {"spark.authenticate.secret  Qq Zz",
+                                 "spark.ssl.keyPassword \\\n  Qq", "a.password = Qq\\Zz\r\n",
                                  "spark.driver.extraJavaOptions -Da.keyStorePassword=Qq;Zz -Db=c"})
             row("repository/conf/analytics/spark/spark-defaults.conf", text);
         for (const char *text :
-             {"export DB_PASSWORD='Qq Zz'", "java -Da.password=\"Qq Zz\" \\\n b",
+             {"export DB_PASSWORD='Qq Zz'", ": ${DB_PASSWORD:=Qq}", "java -Da.password=Qq\\$Zz b",
+              "keytool -storepass Qq -file a", "java -Da.password=\"Qq Zz\" \\\n b",
               "# the old password: Qq", "echo 'Qq>Zz' > $CARBON_HOME/password-tmp",
               "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"", "export A=1 DB_PASSWORD=Qq && PASS='Zz'"})
             row("bin/wso2server.sh", text);
