@@ -184,6 +184,8 @@ void takeValue(ClusterPlan &plan, const QString &where, const HomeValue &found, 
     notes.places.insert(where, found.place);
     if (const QVariant value = valueOfText(found.text, *valueAt(plan, where)); value.isValid())
         return setValueAt(plan, where, value);
+    if (valueAt(plan, where)->value.typeId() == QMetaType::Int)
+        setValueAt(plan, where, -1); // which no rule takes: the usual number would be written there
     notes.find({u"import.value"_s,
                 Severity::Error,
                 where,
@@ -253,6 +255,18 @@ void agreeOnPlan(ClusterPlan &plan, ImportNotes &notes)
                       notes);
     }
     // What plans do not speak of must be the same on all nodes too.
+    for (const QString &name : {u"shardCount"_s, u"indexReplicationFactor"_s}) {
+        const QString key = u"index."_s + name; // (facts: event store, shards)
+        for (const qsizetype node : notes.configured()) {
+            HomeValue value = notes.homes[node].at(key);
+            value.text = value.text.trimmed();
+            if (value.isThere)
+                notes.see(node, key, value);
+        }
+        const QList<HomeSetting> settings = notes.settings; // no news where all agree
+        agreeOn({key, "import.index", name, {}}, notes);
+        notes.settings = settings;
+    }
     for (const QString &key : notes.observations.keys()) {
         if (key.startsWith(kStoreKey))
             agreeOn({key, "import.store.kind", Text::tr("the kind of store"), {}}, notes);

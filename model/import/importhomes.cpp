@@ -132,8 +132,9 @@ bool isKnown(const Issue &issue, const ImportNotes &notes)
     const QString node = issue.where.section(u'/', 0, 1);
     return issue.id == "pack.datasources"_L1 ||
            (issue.id == "pack.quorum"_L1 && !notes.quorumMember.isEmpty()) ||
-           std::ranges::any_of(notes.issues, [&node](const Issue &other) {
-               return other.id == "import.home.stock"_L1 && other.where == node;
+           std::ranges::any_of(notes.issues, [&](const Issue &other) {
+               return (other.id == "import.home.stock"_L1 && other.where == node) ||
+                      (other.id == "import.value"_L1 && other.where == issue.where);
            });
 }
 

@@ -429,6 +429,29 @@ private slots:
         QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
     }
 
+    void another_number_of_shards_is_an_error()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
+                   u"<shardCount>8"_s);
+        QCOMPARE(textsOf(*importHomes(homes.opened), Severity::Error),
+                 {uR"(import.index: node2: shardCount is "8", but "6" on node1)"_s});
+    }
+
+    void an_offset_from_a_system_property_does_not_become_0()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
+        const Result<ImportedCluster> imported = importHomes(homes.opened);
+        QVERIFY_OK(imported);
+        QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);
+        const Issue first =
+            validate(planFromJson(planToJson(imported->plan), {}).value(), homes.opened.profile)
+                .first();
+        QCOMPARE(first.severity, Severity::Error);
+        QCOMPARE(first.where, u"nodes/1/portOffset"_s);
+    }
+
     void renamed_server_is_recognised()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
