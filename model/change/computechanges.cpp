@@ -144,6 +144,32 @@ Result<> checkAccounts(const Facts &facts, const HomeNames &names)
     return {};
 }
 
+/// The datasources that no edit reaches: those of the plan in other files, where it says something
+/// else of them, and others with an account whose server or password changes.
+QList<SourceName> sourcesLeftBehind(const Facts &facts, const HomeNames &names,
+                                    const NodeChanges &changes)
+{
+    const bool isNewPassword = std::ranges::any_of(changes.files, [](const FileChange &file) {
+        return file.path.endsWith("-datasources.xml"_L1) &&
+               std::ranges::any_of(file.changes, &Change::secret);
+    });
+    QMap<QString, SourceName> left;
+    for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
+        const QString url = facts.texts.value(purpose + u".url"_s);
+        if (!source.elsewhere.isEmpty() && (isNewPassword || url != source.url ||
+                                            source.user != facts.texts.value(purpose + u".user"_s)))
+            left.insert(source.name, source);
+        if (!readJdbcUrl(source.url) || !facts.flags.value(purpose + u".isPlanned"_s) ||
+            (!isNewPassword && isSameServer(source.url, url)))
+            continue;
+        for (const SourceName &own : names.ownSources) {
+            if (own.user == source.user && isSameServer(own.url, source.url))
+                left.insert(own.name, own);
+        }
+    }
+    return left.values();
+}
+
 /// Whether that is a folder of this computer, and no longer as it was unpacked.
 bool isConfigured(const QString &home, const ProductProfile &profile)
 {
@@ -228,13 +254,12 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         if (const Result<> changed = changeFile(file, flags, changes); !changed)
             return tl::unexpected(changed.error());
     }
-    for (const SourceName &source : std::as_const(m_names->sources)) {
-        if (!source.elsewhere.isEmpty())
-            changes.notes.append(
-                Text::tr("The datasource %1 is defined in %2, which is not changed")
-                    .arg(source.name, m_pack.describe(m_profile.configuration + u"/datasources/"_s +
-                                                      source.elsewhere)));
-    }
+    for (const SourceName &source : sourcesLeftBehind(facts, *m_names, changes))
+        changes.notes.append(
+            Text::tr(
+                "The datasource %1 in %2 is not changed; enter a new address or password there too")
+                .arg(source.name, m_pack.describe(m_profile.configuration + u"/datasources/"_s +
+                                                  source.elsewhere)));
     if (!m_copies) {
         Result<QList<FileChange>> copies = copiedFiles(m_profile, facts, m_pack);
         if (!copies)

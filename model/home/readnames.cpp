@@ -41,6 +41,12 @@ void takeSources(const HomeFiles &files, const HomeValues &values, const QList<D
         if (isOwn)
             own = source;
     }
+    for (const DataSource &source : sources) {
+        if (std::ranges::find(std::as_const(names.sources), source.name, &SourceName::name) ==
+            names.sources.cend())
+            names.ownSources.append(
+                {source.name, source.jndiName, source.url.text, source.fileName, source.user.text});
+    }
 }
 
 InstanceName instanceOf(const RegistryMount &mount, const QList<DataSource> &sources)

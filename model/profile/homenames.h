@@ -29,7 +29,8 @@ struct InstanceName {
 /// What a home calls things that plans do not speak of, and what is settled in it already. Edits
 /// go by these names, so that homes which were configured in another way stay as they are.
 struct HomeNames {
-    QMap<QString, SourceName> sources;                     ///< by purpose: "local", "users", ...
+    QMap<QString, SourceName> sources; ///< by purpose: "local", "users", ...
+    QList<SourceName> ownSources;      ///< of the administrator, for no purpose of a plan
     QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s; ///< of the events
     InstanceName registry;                                 ///< behind /_system/governance
     InstanceName configRegistry;   ///< behind /_system/config, where that is another database

@@ -452,6 +452,20 @@ private slots:
         QCOMPARE(first.where, u"nodes/1/portOffset"_s);
     }
 
+    void a_datasource_that_stays_on_the_old_server_is_named()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        addSource(homes, u"repository/conf/"_s, u"reports"_s, u"REPORTS"_s);
+        const auto notes = [&homes] {
+            return computeChanges(*homes.opened.profile, homes.plan, homes.plan.nodes[0],
+                                  test::kHomeSecrets, *homes.edited[0])
+                ->notes.filter(u"REPORTS"_s);
+        };
+        QCOMPARE(notes().size(), 0);
+        homes.plan.connection().host = u"192.0.2.60"_s;
+        QCOMPARE(notes().size(), 1);
+    }
+
     void renamed_server_is_recognised()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
