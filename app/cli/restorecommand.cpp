@@ -4,6 +4,7 @@
 #include "change/linediff.h"
 #include "support/text.h"
 
+#include <QFileInfo>
 #include <QJsonObject>
 
 namespace das {
@@ -78,6 +79,12 @@ void removeRestored(const QStringList &homes, CommandContext &context)
 void runRestore(const CommandArguments &arguments, CommandContext &context)
 {
     const QStringList homes = arguments.list(u"HOME"_s);
+    for (const QString &home : homes) {
+        if (!QFileInfo(home).isDir())
+            return context.stop(
+                ExitUsage,
+                {Text::tr("is not a folder; choose the installation folder of a node"), home});
+    }
     if (arguments.flag(u"--list"_s))
         return listSets(homes, arguments.flag(u"--json"_s), context);
     if (arguments.flag(u"--remove-restored"_s))

@@ -195,6 +195,11 @@ private slots:
             QCOMPARE(roleNames(found.nodes[i].roles), roleNames(m_plan.nodes[i].roles));
     }
 
+    void restore_refuses_the_plan_in_place_of_a_folder()
+    {
+        QCOMPARE(runVerb({u"restore"_s, planFile()}).exitCode, int(ExitUsage));
+    }
+
     void secure_vault_can_be_switched_off_again()
     {
         const QByteArray without = readFile(planFile()).value();
