@@ -815,10 +815,6 @@
         <translation>احذف أحدهما</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>اكتب %1</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: لا فاصل بين %2 وقيمته</translation>
     </message>
@@ -5467,10 +5463,6 @@
         <translation>مطلوب: %1؛ قدّمه عبر --secrets FILE أو في الطرفية عند السؤال</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>مصدر البيانات %1 موجود في %2 ويُترك كما هو</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>عقدة HBase في ZooKeeper</translation>
     </message>
@@ -6744,10 +6736,6 @@
         <translation>لا يدير DAS Setup قواعد بيانات %1</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>أنشئ جداولها وأضف برنامج تشغيلها يدويًا</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>سيُستخدم %1 فقط</translation>
     </message>
@@ -6762,10 +6750,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>أضف encrypt=true أو encrypt=false إلى عنوان JDBC</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1: إعدادات عضوية العنقود غير موجودة</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7337,6 +7321,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>احصل على %1 (%2) عبر &quot;تنزيل ملفات jar&quot; أو عبر bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 ليس على هذا الحاسوب، لذا لم تُفحص ملفاته وملفات JAR فيه</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>لن تنضم %1: تحتفظ الخطة بإعدادات العضوية في axis2.xml، وهي ليست في الملف الأصلي. اختر العقدة التي تأخذ إعداداتها (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>لا يتغير مصدر البيانات %1 في %2؛ أدخل العنوان الجديد أو كلمة المرور الجديدة هناك أيضًا</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8، و JAVA_HOME للحساب الذي يشغّل الخادم</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>وكذلك في %1، السطر %2</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>تعلن %1 العنوان %2، لكنها مدرجة بالعنوان %3</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>صحّح هذا السطر أو قوائم الأعضاء</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>يحتوي %1 على Data Analytics Server، لكنه غير مدعوم بعد</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>للعقدة الجديدة، أنشئ جداولها وأضف المشغّل يدويًا</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: إعدادات عضوية العنقود غير موجودة في axis2.xml</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>الخادم الذي يُحتسب للنصاب ليس في الخطة</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>إذا غيّرت النطاق أو أحد العناوين، فغيّره هناك أيضًا</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>العقد التي سبق تشغيلها تُبقي سجل الإعداد في قاعدة البيانات القديمة</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>يتذكر السجل المحلي هذا الوصل.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>استخدم الحزمة الأصلية. وللعقد المثبّتة، استورد لقطاتها</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>انتهت صلاحية إحدى الشهادات</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>صدرت إحدى الشهادات لاسم مضيف آخر</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>يقرأ أحد السكربتات جدول أحداث غير موجود</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>أحد الفهارس أطول مما يسمح به حجم الصفحة في DB2</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>اتصل بالاسم الوارد في الشهادة، أو استبدل الشهادة</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>أنشئ قاعدة البيانات بحجم صفحة 32 K</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>انشر خطط التنفيذ نفسها على المستقبِلَين</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>انشر تدفق ذلك الجدول، أو أزل السكربت</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>اقرأ السبب تحت هذا السطر، أو أوقف تقارير JDBC في metrics.xml</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>استبدلها في مخزن المفاتيح وفي مخازن الثقة لدى العملاء</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>اختبر كلمة المرور الواردة في الإعداد باستخدام keytool -list</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>رفضت قاعدة البيانات المقاييس. الأحداث غير متأثرة</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>تنقص العقدة الخاملة خطط تنفيذ موجودة في العقدة النشطة</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>كلمة مرور أحد مخازن المفاتيح خاطئة</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>يتعذر على السجل استخدام قاعدة بياناته</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو شغّل `das-setup apply` على مضيفه</translation>
     </message>
 </context>
 <context>

@@ -811,10 +811,6 @@
         <translation>Entfernen Sie eine davon</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>Schreiben Sie %1</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: %2 ist nicht von seinem Wert getrennt</translation>
     </message>
@@ -5459,10 +5455,6 @@
         <translation>%1 wird benötigt: Geben Sie es mit --secrets FILE oder auf Nachfrage im Terminal an</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>Die Datenquelle %1 steht in %2 und bleibt unverändert</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>der ZooKeeper-Knoten von HBase</translation>
     </message>
@@ -6724,10 +6716,6 @@
         <translation>DAS Setup verwaltet keine %1-Datenbanken</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>Legen Sie Tabellen und Treiber von Hand an</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>Nur %1 würde verwendet</translation>
     </message>
@@ -6742,10 +6730,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>Ergänzen Sie die JDBC-URL um encrypt=true oder encrypt=false</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 enthält die Mitgliedschaftseinstellungen des Clusters nicht</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7313,6 +7297,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>Holen Sie %1 (%2) mit „JARs herunterladen“ oder mit bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 liegt nicht auf diesem Computer; seine Dateien und JARs werden nicht geprüft</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 würde nicht beitreten: Der Plan behält die Mitgliedschaftseinstellungen von axis2.xml, die in der Originaldatei fehlen. Wählen Sie den Knoten, dessen Einstellungen er übernimmt (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>Die Datenquelle %1 in %2 wird nicht geändert; tragen Sie eine neue Adresse oder ein neues Passwort auch dort ein</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8 und JAVA_HOME für das Konto, unter dem der Server läuft</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>Auch in %1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 meldet sich als %2, steht aber als %3 in den Listen</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>Korrigieren Sie diese Zeile oder die Mitgliederlisten</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 enthält Data Analytics Server, wird aber noch nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>Legen Sie für einen neuen Knoten die Tabellen von Hand an und fügen Sie den Treiber hinzu</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: In axis2.xml fehlen die Mitgliedschaftseinstellungen des Clusters</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>Der Server, der für das Quorum zählt, steht nicht im Plan</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>Wenn Sie die Domain oder eine Adresse ändern, ändern Sie sie auch dort</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>Knoten, die schon liefen, behalten ihre Konfigurations-Registry in der alten Datenbank</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>Die lokale Registry merkt sich die Einbindung.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>Verwenden Sie das Original-Pack. Importieren Sie für installierte Knoten deren Snapshots</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>Ein Zertifikat ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>Ein Zertifikat wurde für einen anderen Hostnamen ausgestellt</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>Ein Skript liest eine Ereignistabelle, die es nicht gibt</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>Ein Index ist zu lang für die Seitengröße von DB2</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>Verbinden Sie sich mit dem Namen im Zertifikat, oder ersetzen Sie das Zertifikat</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>Legen Sie die Datenbank mit einer Seitengröße von 32 K an</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>Stellen Sie auf beiden Receivern dieselben Ausführungspläne bereit</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>Stellen Sie den Stream dieser Tabelle bereit, oder entfernen Sie das Skript</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>Lesen Sie die Ursache unter dieser Zeile, oder schalten Sie JDBC-Reporting in metrics.xml aus</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>Ersetzen Sie es im Keystore und in den Truststores der Clients</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>Testen Sie das Passwort aus der Konfiguration mit keytool -list</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>Die Datenbank hat die Metriken abgelehnt. Ereignisse sind nicht betroffen</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>Dem passiven Knoten fehlen Ausführungspläne des aktiven</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>Das Passwort eines Keystores ist falsch</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>Die Registry kann ihre Datenbank nicht verwenden</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 ist ein Einzelserver ohne Adresse; erstellen Sie ein Bundle, oder führen Sie `das-setup apply` auf seinem Host aus</translation>
     </message>
 </context>
 <context>

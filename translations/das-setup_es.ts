@@ -811,10 +811,6 @@
         <translation>Elimine una de ellas</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>Escriba %1</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: %2 no está separado de su valor</translation>
     </message>
@@ -5459,10 +5455,6 @@
         <translation>se necesita %1: indíquela con --secrets ARCHIVO o en un terminal cuando se pida</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>La fuente de datos %1 está en %2 y se deja como está</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>el nodo de HBase en ZooKeeper</translation>
     </message>
@@ -6724,10 +6716,6 @@
         <translation>DAS Setup no gestiona bases de datos %1</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>Cree sus tablas y añada su controlador a mano</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>Solo se usaría %1</translation>
     </message>
@@ -6742,10 +6730,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>Añada encrypt=true o encrypt=false a la URL JDBC</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 carece de los ajustes de pertenencia del clúster</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7313,6 +7297,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>Obtenga %1 (%2) con «Descargar jar» o con bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 no está en este equipo; sus archivos y JAR no se comprueban</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 no se uniría: el plan conserva los ajustes de pertenencia de axis2.xml, que faltan en el archivo original. Elija el nodo cuyos ajustes toma (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>La fuente de datos %1 de %2 no se modifica; introduzca también allí la dirección o contraseña nueva</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8, y JAVA_HOME para la cuenta que ejecuta el servidor</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>También en %1, línea %2</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 se anuncia como %2, pero figura como %3</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>Corrija esta línea o las listas de miembros</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 contiene Data Analytics Server, pero aún no es compatible</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>Para un nodo nuevo, cree sus tablas y añada el controlador a mano</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: faltan en axis2.xml los ajustes de pertenencia del clúster</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>El servidor que cuenta para el cuórum no está en el plan</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>Si cambia el dominio o una dirección, cámbielos también allí</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>Los nodos que ya se ejecutaron conservan su registro de configuración en la base de datos anterior</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>El registro local recuerda el montaje.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>Use la distribución original. Para nodos instalados, importe sus instantáneas</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>Un certificado ha caducado</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>Un certificado se emitió para otro nombre de host</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>Un script lee una tabla de eventos que no existe</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>Un índice es demasiado largo para el tamaño de página de DB2</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>Conéctese con el nombre del certificado, o sustituya el certificado</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>Cree la base de datos con un tamaño de página de 32 K</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>Despliegue los mismos planes de ejecución en ambos receptores</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>Despliegue el flujo de esa tabla, o quite el script</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>Lea la causa debajo de esta línea, o desactive los informes JDBC en metrics.xml</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>Sustitúyalo en el almacén de claves y en los almacenes de confianza de los clientes</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>Pruebe la contraseña de la configuración con keytool -list</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>La base de datos rechazó las métricas. Los eventos no se ven afectados</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>Al nodo pasivo le faltan planes de ejecución del activo</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>La contraseña de un almacén de claves es incorrecta</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>El registro no puede usar su base de datos</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 es un servidor independiente sin dirección; cree un paquete, o ejecute `das-setup apply` en su host</translation>
     </message>
 </context>
 <context>

@@ -811,10 +811,6 @@
         <translation>Supprimez l’une des deux</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>Écrivez %1</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1&#xa0;: %2 n’est pas séparé de sa valeur</translation>
     </message>
@@ -5459,10 +5455,6 @@
         <translation>%1 est nécessaire&#xa0;: donnez-le avec --secrets FILE, ou sur un terminal à l’invite</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>La source de données %1 figure dans %2 et reste inchangée</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>le nœud ZooKeeper de HBase</translation>
     </message>
@@ -6724,10 +6716,6 @@
         <translation>DAS Setup ne gère pas les bases de données %1</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>Créez leurs tables et ajoutez leur pilote à la main</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>Seul %1 serait utilisé</translation>
     </message>
@@ -6742,10 +6730,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>Ajoutez encrypt=true ou encrypt=false à l’URL JDBC</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 n’a pas les paramètres d’appartenance du cluster</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7312,7 +7296,131 @@
     </message>
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
-        <translation>Obtenez %1 (%2) avec « Télécharger les jar » ou avec bundle --fetch-jars</translation>
+        <translation>Obtenez %1 (%2) avec «&#xa0;Télécharger les jar&#xa0;» ou avec bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 n’est pas sur cet ordinateur&#xa0;; ses fichiers et JAR ne sont pas vérifiés</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 ne rejoindrait pas le cluster&#xa0;: le plan conserve les réglages d’appartenance de axis2.xml, absents du fichier d’origine. Choisissez le nœud dont il reprend les réglages (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>La source de données %1 dans %2 n’est pas modifiée&#xa0;; saisissez-y aussi la nouvelle adresse ou le nouveau mot de passe</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8, et JAVA_HOME pour le compte qui exécute le serveur</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>Aussi dans %1, ligne %2</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 s’annonce comme %2, mais figure dans les listes comme %3</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>Corrigez cette ligne ou les listes de membres</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 contient Data Analytics Server, mais n’est pas encore pris en charge</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>Pour un nouveau nœud, créez ses tables et ajoutez le pilote à la main</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1&#xa0;: les réglages d’appartenance du cluster manquent dans axis2.xml</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>Le serveur qui compte pour le quorum n’est pas dans le plan</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>Si vous changez le domaine ou une adresse, changez-les là aussi</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>Les nœuds qui ont déjà tourné gardent leur registre de configuration dans l’ancienne base</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>Le registre local mémorise le montage.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>Utilisez le pack d’origine. Pour des nœuds installés, importez leurs instantanés</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>Un certificat a expiré</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>Un certificat a été émis pour un autre nom d’hôte</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>Un script lit une table d’événements qui n’existe pas</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>Un index est trop long pour la taille de page de DB2</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>Connectez-vous avec le nom du certificat, ou remplacez le certificat</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>Créez la base avec une taille de page de 32 K</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>Déployez les mêmes plans d’exécution sur les deux récepteurs</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>Déployez le flux de cette table, ou supprimez le script</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>Lisez la cause sous cette ligne, ou désactivez le rapport JDBC dans metrics.xml</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>Remplacez-le dans le keystore et dans les truststores des clients</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>Testez le mot de passe de la configuration avec keytool -list</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>La base a rejeté les métriques. Les événements ne sont pas touchés</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>Il manque au nœud passif des plans d’exécution du nœud actif</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>Le mot de passe d’un keystore est incorrect</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>Le registre ne peut pas utiliser sa base de données</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 est un serveur autonome sans adresse ; créez une archive, ou exécutez `das-setup apply` sur son hôte</translation>
     </message>
 </context>
 <context>

@@ -810,10 +810,6 @@
         <translation>どちらかを削除してください</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>%1 と書いてください</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: %2 と値の間に区切りがありません</translation>
     </message>
@@ -5457,10 +5453,6 @@
         <translation>%1 が必要です。--secrets FILE で、または端末で尋ねられたときに指定してください</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>データソース %1 は %2 にあるため、変更しません</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>HBase の ZooKeeper ノード</translation>
     </message>
@@ -6719,10 +6711,6 @@
         <translation>DAS Setup は %1 データベースを管理しません</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>テーブルの作成とドライバーの追加は手動で行ってください</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>%1 だけが使用されます</translation>
     </message>
@@ -6737,10 +6725,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>JDBC URL に encrypt=true または encrypt=false を追加してください</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 にクラスターのメンバーシップ設定がありません</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7307,6 +7291,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>「jar をダウンロード」または bundle --fetch-jars で %1 (%2) を取得してください</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 はこのコンピューターにないため、そのファイルと JAR は確認されません</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 は参加できません。プランは axis2.xml のメンバーシップ設定を維持しますが、元のファイルにはそれがありません。設定を引き継ぐノードを選択してください (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>%2 のデータソース %1 は変更されません。新しいアドレスやパスワードはそちらにも入力してください</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8 と、サーバーを実行するアカウントの JAVA_HOME</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>%1 の %2 行目も同様です</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 は %2 と名乗っていますが、一覧では %3 です</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>この行、またはメンバー一覧を修正してください</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 は Data Analytics Server を含みますが、まだサポートされていません</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>新しいノードでは、手動でテーブルを作成し、ドライバーを追加してください</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: axis2.xml にクラスターのメンバーシップ設定がありません</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>クォーラム用のサーバーはプランに含まれていません</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>ドメインやアドレスを変更する場合は、そちらでも変更してください</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>実行したことのあるノードは、構成レジストリを元のデータベースに保持し続けます</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>ローカルレジストリがマウントを記憶しています。</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>元のパックを使ってください。インストール済みのノードは、スナップショットをインポートしてください</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>証明書の有効期限が切れています</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>証明書が別のホスト名に対して発行されています</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>スクリプトが存在しないイベントテーブルを読み取っています</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>インデックスが DB2 のページサイズに対して長すぎます</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>証明書にある名前で接続するか、証明書を置き換えてください</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>ページサイズ 32 K でデータベースを作成してください</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>両方のレシーバーに同じ実行プランをデプロイしてください</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>そのテーブルのストリームをデプロイするか、スクリプトを削除してください</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>この行の下の原因を読むか、metrics.xml で JDBC レポートをオフにしてください</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>キーストアとクライアントのトラストストアで置き換えてください</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>設定内のパスワードを keytool -list でテストしてください</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>データベースがメトリクスを拒否しました。イベントには影響しません</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>パッシブノードにアクティブノードの実行プランがありません</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>キーストアのパスワードが間違っています</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>レジストリがデータベースを使用できません</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 はアドレスのないスタンドアロンサーバーです。バンドルを作成するか、そのホストで `das-setup apply` を実行してください</translation>
     </message>
 </context>
 <context>

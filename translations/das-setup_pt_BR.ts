@@ -811,10 +811,6 @@
         <translation>Remova uma delas</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>Escreva %1</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: %2 não está separado do valor</translation>
     </message>
@@ -5459,10 +5455,6 @@
         <translation>%1 é necessária: informe-a com --secrets FILE ou no terminal, quando solicitada</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>A fonte de dados %1 está em %2 e fica como está</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>o nó do HBase no ZooKeeper</translation>
     </message>
@@ -6724,10 +6716,6 @@
         <translation>O DAS Setup não gerencia bancos de dados %1</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>Crie as tabelas e adicione o driver manualmente</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>Somente %1 seria usado</translation>
     </message>
@@ -6742,10 +6730,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>Adicione encrypt=true ou encrypt=false à URL JDBC</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 não tem as configurações de associação do cluster</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7313,6 +7297,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>Obtenha %1 (%2) com &quot;Baixar jars&quot; ou com bundle --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 não está neste computador; seus arquivos e JARs não são verificados</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 não ingressaria: o plano mantém as configurações de associação do axis2.xml, que faltam no arquivo original. Escolha o nó cujas configurações ele usa (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>A fonte de dados %1 em %2 não é alterada; informe lá também o novo endereço ou a nova senha</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8, e JAVA_HOME para a conta que executa o servidor</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>Também em %1, linha %2</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 se anuncia como %2, mas está listado como %3</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>Corrija esta linha ou as listas de membros</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 contém o Data Analytics Server, mas ainda não tem suporte</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>Para um nó novo, crie suas tabelas e adicione o driver manualmente</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: faltam no axis2.xml as configurações de associação do cluster</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>O servidor que conta para o quórum não está no plano</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>Se alterar o domínio ou um endereço, altere lá também</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>Os nós que já foram executados mantêm o registro de configuração no banco de dados antigo</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>O registro local guarda a montagem.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>Use o pacote original. Para nós instalados, importe os snapshots deles</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>Um certificado expirou</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>Um certificado foi emitido para outro nome de host</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>Um script lê uma tabela de eventos que não existe</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>Um índice é longo demais para o tamanho de página do DB2</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>Conecte-se com o nome do certificado, ou substitua o certificado</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>Crie o banco de dados com tamanho de página de 32 K</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>Implante os mesmos planos de execução nos dois receptores</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>Implante o fluxo dessa tabela, ou remova o script</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>Leia a causa abaixo desta linha, ou desative o relatório JDBC no metrics.xml</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>Substitua-o no keystore e nos truststores dos clientes</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>Teste a senha da configuração com keytool -list</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>O banco de dados rejeitou as métricas. Os eventos não são afetados</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>Faltam ao nó passivo planos de execução do ativo</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>A senha de um keystore está incorreta</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>O registro não consegue usar seu banco de dados</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 é um servidor autônomo sem endereço; crie um bundle, ou execute `das-setup apply` no host dele</translation>
     </message>
 </context>
 <context>

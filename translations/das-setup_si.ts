@@ -811,10 +811,6 @@
         <translation>ඉන් එකක් ඉවත් කරන්න</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>%1 ලියන්න</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: %2 එහි අගයෙන් වෙන් කර නැත</translation>
     </message>
@@ -5459,10 +5455,6 @@
         <translation>%1 අවශ්‍යයි: --secrets FILE මගින්, හෝ විමසූ විට ටර්මිනලයේ ලබා දෙන්න</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>%1 දත්ත මූලාශ්‍රය %2 හි ඇත, එය තිබෙන පරිදිම තැබේ</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>HBase හි ZooKeeper znode එක</translation>
     </message>
@@ -6724,10 +6716,6 @@
         <translation>DAS Setup %1 දත්ත සමුදා කළමනාකරණය නොකරයි</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>වගු සෑදීම සහ ධාවකය එක් කිරීම අතින් කරන්න</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>භාවිත වන්නේ %1 පමණි</translation>
     </message>
@@ -6742,10 +6730,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>JDBC URL එකට encrypt=true හෝ encrypt=false එක් කරන්න</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 හි පොකුරේ සාමාජිකත්ව සැකසුම් නැත</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7313,6 +7297,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>&quot;jar බාගන්න&quot; හෝ bundle --fetch-jars මගින් %1 (%2) ලබා ගන්න</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 මෙම පරිගණකයේ නැති නිසා එහි ගොනු සහ JAR පරීක්ෂා නොකෙරේ</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 සම්බන්ධ නොවනු ඇත: සැලැස්ම axis2.xml හි සාමාජිකත්ව සැකසුම් තබා ගන්නා නමුත් මුල් ගොනුවේ ඒවා නැත. සැකසුම් ගන්නා නෝඩය තෝරන්න (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>%2 හි %1 දත්ත මූලාශ්‍රය වෙනස් නොකෙරේ; නව ලිපිනය හෝ මුරපදය එහිද ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8, සහ සේවාදායකය ධාවනය කරන ගිණුම සඳහා JAVA_HOME</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>%1 හි %2 පේළියේද</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 නිවේදනය කරන්නේ %2 නමුත් ලැයිස්තුවල ඇත්තේ %3 ලෙසය</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>මෙම පේළිය හෝ සාමාජික ලැයිස්තු නිවැරදි කරන්න</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 හි Data Analytics Server ඇති නමුත් තවම සහාය නොදක්වයි</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>නව නෝඩයක් සඳහා එහි වගු සාදා ධාවකය අතින් එක් කරන්න</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: axis2.xml හි පොකුරේ සාමාජිකත්ව සැකසුම් නැත</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>ගණපූරණයට ගණන් ගන්නා සේවාදායකය සැලැස්මේ නැත</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>වසම හෝ ලිපිනයක් වෙනස් කරන්නේ නම්, එහිද වෙනස් කරන්න</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>ධාවනය වී ඇති නෝඩ වින්‍යාස රෙජිස්ට්‍රිය පැරණි දත්ත සමුදායේම තබා ගනී</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>දේශීය රෙජිස්ට්‍රිය සවි කිරීම මතක තබා ගනී.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>මුල් ඇසුරුම භාවිත කරන්න. ස්ථාපිත නෝඩ සඳහා ඒවායේ ස්නැප්ෂොට් ආයාත කරන්න</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>සහතිකයක් කල් ඉකුත් වී ඇත</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>සහතිකයක් වෙනත් ධාරක නාමයකට නිකුත් කර ඇත</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>ස්ක්‍රිප්ටයක් නොපවතින සිදුවීම් වගුවක් කියවයි</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>දර්ශකයක් DB2 හි පිටු ප්‍රමාණයට වඩා දිගය</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>සහතිකයේ ඇති නමෙන් සම්බන්ධ වන්න, නැතහොත් සහතිකය ප්‍රතිස්ථාපනය කරන්න</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>32 K පිටු ප්‍රමාණයකින් දත්ත සමුදාය සාදන්න</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>Receiver නෝඩ දෙකෙහිම එකම ක්‍රියාත්මක සැලසුම් යොදන්න</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>එම වගුවේ ප්‍රවාහය යොදන්න, නැතහොත් ස්ක්‍රිප්ටය ඉවත් කරන්න</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>මෙම පේළියට පහළින් ඇති හේතුව කියවන්න, නැතහොත් metrics.xml හි JDBC වාර්තාකරණය අක්‍රිය කරන්න</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>keystore හි සහ සේවාලාභීන්ගේ truststore වල එය ප්‍රතිස්ථාපනය කරන්න</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>වින්‍යාසයේ ඇති මුරපදය keytool -list මගින් පරීක්ෂා කරන්න</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>දත්ත සමුදාය ප්‍රමිතික ප්‍රතික්ෂේප කළේය. සිදුවීම්වලට බලපෑමක් නැත</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>නිෂ්ක්‍රිය නෝඩයේ සක්‍රිය නෝඩයේ ක්‍රියාත්මක සැලසුම් නැත</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>keystore එකක මුරපදය වැරදියි</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>රෙජිස්ට්‍රියට එහි දත්ත සමුදාය භාවිත කළ නොහැක</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 ලිපිනයක් නැති තනි සේවාදායකයකි; බන්ඩලයක් සාදන්න, නැතහොත් එහි ධාරකයේ `das-setup apply` ධාවනය කරන්න</translation>
     </message>
 </context>
 <context>

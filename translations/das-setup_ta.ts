@@ -811,10 +811,6 @@
         <translation>அவற்றில் ஒன்றை அகற்றவும்</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>%1 என எழுதவும்</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1: %2 அதன் மதிப்பிலிருந்து பிரிக்கப்படவில்லை</translation>
     </message>
@@ -5459,10 +5455,6 @@
         <translation>%1 தேவை: --secrets FILE மூலம், அல்லது முனையத்தில் கேட்கும்போது கொடுக்கவும்</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>%1 தரவுமூலம் %2-இல் உள்ளது; அது அப்படியே விடப்படும்</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>HBase-இன் ZooKeeper znode</translation>
     </message>
@@ -6724,10 +6716,6 @@
         <translation>DAS Setup %1 தரவுத்தளங்களை நிர்வகிக்காது</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>அட்டவணைகளை உருவாக்கி இயக்கியைக் கைமுறையாகச் சேர்க்கவும்</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>%1 மட்டுமே பயன்படுத்தப்படும்</translation>
     </message>
@@ -6742,10 +6730,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>JDBC URL-இல் encrypt=true அல்லது encrypt=false சேர்க்கவும்</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 இல் கிளஸ்டரின் உறுப்பினர் அமைப்புகள் இல்லை</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7313,6 +7297,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>&quot;jar பதிவிறக்கு&quot; அல்லது bundle --fetch-jars மூலம் %1 (%2) ஐப் பெறவும்</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 இந்தக் கணினியில் இல்லை; அதன் கோப்புகளும் JAR-களும் சரிபார்க்கப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 சேராது: திட்டம் axis2.xml இன் உறுப்பினர் அமைப்புகளை வைத்திருக்கிறது, அசல் கோப்பில் அவை இல்லை. அமைப்புகளை எடுக்க வேண்டிய கணுவைத் தேர்ந்தெடுக்கவும் (&quot;like&quot;)</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>%2 இல் உள்ள தரவுமூலம் %1 மாற்றப்படாது; புதிய முகவரியையோ கடவுச்சொல்லையோ அங்கும் உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8, சேவையகத்தை இயக்கும் கணக்குக்கான JAVA_HOME</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>%1, வரி %2 இலும்</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 அறிவிப்பது %2, ஆனால் பட்டியல்களில் %3 என உள்ளது</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>இந்த வரியையோ உறுப்பினர் பட்டியல்களையோ திருத்தவும்</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 இல் Data Analytics Server உள்ளது, ஆனால் இன்னும் ஆதரிக்கப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>புதிய கணுவுக்கு, அதன் அட்டவணைகளை உருவாக்கி இயக்கியைக் கைமுறையாகச் சேர்க்கவும்</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1: axis2.xml இல் கிளஸ்டரின் உறுப்பினர் அமைப்புகள் இல்லை</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>கோரத்திற்குக் கணக்கிடப்படும் சேவையகம் திட்டத்தில் இல்லை</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>டொமைனையோ முகவரியையோ மாற்றினால், அங்கும் மாற்றவும்</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>ஏற்கெனவே இயங்கிய கணுக்கள் configuration பதிவகத்தைப் பழைய தரவுத்தளத்திலேயே வைத்திருக்கும்</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>உள்ளகப் பதிவகம் அந்த ஏற்றத்தை நினைவில் வைத்திருக்கும்.</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>அசல் தொகுப்பைப் பயன்படுத்தவும். நிறுவப்பட்ட கணுக்களுக்கு அவற்றின் ஸ்னாப்ஷாட்களை இறக்குமதி செய்யவும்</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>ஒரு சான்றிதழ் காலாவதியாகிவிட்டது</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>ஒரு சான்றிதழ் வேறு ஹோஸ்ட் பெயருக்கு வழங்கப்பட்டுள்ளது</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>ஒரு ஸ்கிரிப்ட் இல்லாத நிகழ்வு அட்டவணையைப் படிக்கிறது</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>ஒரு குறியீடு DB2 இன் பக்க அளவுக்கு மிக நீளமானது</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>சான்றிதழில் உள்ள பெயருடன் இணைக்கவும், அல்லது சான்றிதழை மாற்றவும்</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>32 K பக்க அளவுடன் தரவுத்தளத்தை உருவாக்கவும்</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>இரு ரிசீவர்களிலும் ஒரே செயலாக்கத் திட்டங்களை நிறுவவும்</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>அந்த அட்டவணையின் ஸ்ட்ரீமை நிறுவவும், அல்லது ஸ்கிரிப்டை அகற்றவும்</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>இந்த வரிக்குக் கீழுள்ள காரணத்தைப் படிக்கவும், அல்லது metrics.xml இல் JDBC அறிக்கையிடலை முடக்கவும்</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>keystore இலும் கிளையண்டுகளின் truststore-களிலும் அதை மாற்றவும்</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>அமைப்பில் உள்ள கடவுச்சொல்லை keytool -list மூலம் சோதிக்கவும்</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>தரவுத்தளம் அளவீடுகளை நிராகரித்தது. நிகழ்வுகள் பாதிக்கப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>மாற்று நிலைக் கணுவில் செயலில் உள்ள கணுவின் செயலாக்கத் திட்டங்கள் இல்லை</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>ஒரு keystore இன் கடவுச்சொல் தவறானது</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>பதிவகத்தால் அதன் தரவுத்தளத்தைப் பயன்படுத்த முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 முகவரி இல்லாத தனித்த சேவையகம்; ஒரு பொதியை உருவாக்கவும், அல்லது அதன் ஹோஸ்டில் `das-setup apply`-ஐ இயக்கவும்</translation>
     </message>
 </context>
 <context>

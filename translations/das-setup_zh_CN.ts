@@ -810,10 +810,6 @@
         <translation>移除其中一个</translation>
     </message>
     <message>
-        <source>Enter %1</source>
-        <translation>写为 %1</translation>
-    </message>
-    <message>
         <source>%1: %2 is not separated from its value</source>
         <translation>%1：%2 与其值之间没有分隔</translation>
     </message>
@@ -5457,10 +5453,6 @@
         <translation>需要 %1：请通过 --secrets FILE 提供，或在终端中按提示输入</translation>
     </message>
     <message>
-        <source>The datasource %1 is defined in %2, which is not changed</source>
-        <translation>数据源 %1 位于 %2 中，保持不变</translation>
-    </message>
-    <message>
         <source>the ZooKeeper node of HBase</source>
         <translation>HBase 的 ZooKeeper 节点</translation>
     </message>
@@ -6719,10 +6711,6 @@
         <translation>DAS Setup 不管理 %1 数据库</translation>
     </message>
     <message>
-        <source>Create their tables and add their driver by hand</source>
-        <translation>请手动创建表并添加驱动程序</translation>
-    </message>
-    <message>
         <source>Only %1 would be used</source>
         <translation>只会使用 %1</translation>
     </message>
@@ -6737,10 +6725,6 @@
     <message>
         <source>Add encrypt=true or encrypt=false to the JDBC URL</source>
         <translation>请在 JDBC URL 中添加 encrypt=true 或 encrypt=false</translation>
-    </message>
-    <message>
-        <source>%1 lacks the cluster&apos;s membership settings</source>
-        <translation>%1 缺少集群的成员设置</translation>
     </message>
     <message>
         <source>The plan keeps those of each node. A new node would not join.</source>
@@ -7307,6 +7291,130 @@
     <message>
         <source>Get %1 (%2) with &quot;Download jars&quot;, or with bundle --fetch-jars</source>
         <translation>请使用“下载 jar”或 bundle --fetch-jars 获取 %1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer, so its files and jars are not checked</source>
+        <translation>%1 不在此计算机上，因此未检查其文件和 JAR</translation>
+    </message>
+    <message>
+        <source>%1 would not join: the plan keeps the membership settings of axis2.xml, which the original file lacks. Choose the node whose settings it takes (&quot;like&quot;)</source>
+        <translation>%1 将无法加入：方案保留 axis2.xml 的成员设置，而原始文件中没有这些设置。请选择它要沿用设置的节点（&quot;like&quot;）</translation>
+    </message>
+    <message>
+        <source>The datasource %1 in %2 is not changed; enter a new address or password there too</source>
+        <translation>%2 中的数据源 %1 不会更改；请在那里也输入新的地址或密码</translation>
+    </message>
+    <message>
+        <source>JDK 8, and JAVA_HOME for the server&apos;s user</source>
+        <translation>JDK 8，以及运行服务器的帐户的 JAVA_HOME</translation>
+    </message>
+    <message>
+        <source>Also in %1, line %2</source>
+        <translation>%1 第 %2 行也是如此</translation>
+    </message>
+    <message>
+        <source>%1 announces %2, but is listed as %3</source>
+        <translation>%1 通告的地址是 %2，但列表中是 %3</translation>
+    </message>
+    <message>
+        <source>Correct this line, or the member lists</source>
+        <translation>请更正此行或成员列表</translation>
+    </message>
+    <message>
+        <source>%1 contains Data Analytics Server, but is not supported yet</source>
+        <translation>%1 包含 Data Analytics Server，但尚不受支持</translation>
+    </message>
+    <message>
+        <source>For a new node, create its tables and add the driver by hand</source>
+        <translation>对于新节点，请手动创建其表并添加驱动程序</translation>
+    </message>
+    <message>
+        <source>%1 lacks the cluster&apos;s membership settings in axis2.xml</source>
+        <translation>%1：axis2.xml 中缺少集群的成员设置</translation>
+    </message>
+    <message>
+        <source>The server that counts for the quorum is not in the plan</source>
+        <translation>用于仲裁计数的服务器不在方案中</translation>
+    </message>
+    <message>
+        <source>If you change the domain or an address, change it there too</source>
+        <translation>如果更改域或地址，请在那里也做同样更改</translation>
+    </message>
+    <message>
+        <source>Nodes that have run keep their config registry in the old database</source>
+        <translation>运行过的节点仍将配置注册表保留在原数据库中</translation>
+    </message>
+    <message>
+        <source>The local registry remembers the mount.</source>
+        <translation>本地注册表会记住该挂载。</translation>
+    </message>
+    <message>
+        <source>Use the original pack. For installed nodes, import their snapshots</source>
+        <translation>请使用原始安装包。对于已安装的节点，请导入其快照</translation>
+    </message>
+    <message>
+        <source>A certificate has expired</source>
+        <translation>有证书已过期</translation>
+    </message>
+    <message>
+        <source>A certificate was issued for another host name</source>
+        <translation>证书是为另一个主机名签发的</translation>
+    </message>
+    <message>
+        <source>A script reads an event table that does not exist</source>
+        <translation>脚本读取了不存在的事件表</translation>
+    </message>
+    <message>
+        <source>An index is too long for the page size of DB2</source>
+        <translation>索引对于 DB2 的页大小来说过长</translation>
+    </message>
+    <message>
+        <source>Connect with the name in the certificate, or replace the certificate</source>
+        <translation>请使用证书中的名称连接，或更换证书</translation>
+    </message>
+    <message>
+        <source>Create the database with a page size of 32 K</source>
+        <translation>请以 32 K 的页大小创建数据库</translation>
+    </message>
+    <message>
+        <source>Deploy the same execution plans on both receivers</source>
+        <translation>请在两个接收器上部署相同的执行计划</translation>
+    </message>
+    <message>
+        <source>Deploy the stream of that table, or remove the script</source>
+        <translation>请部署该表的事件流，或删除该脚本</translation>
+    </message>
+    <message>
+        <source>Read the cause below this line, or turn off JDBC reporting in metrics.xml</source>
+        <translation>请阅读此行下方的原因，或在 metrics.xml 中关闭 JDBC 报告</translation>
+    </message>
+    <message>
+        <source>Replace it in the keystore and in the clients&apos; truststores</source>
+        <translation>请在密钥库和客户端的信任库中更换它</translation>
+    </message>
+    <message>
+        <source>Test the password in the configuration with keytool -list</source>
+        <translation>请用 keytool -list 测试配置中的密码</translation>
+    </message>
+    <message>
+        <source>The database rejected the metrics. Events are not affected</source>
+        <translation>数据库拒绝了指标数据。事件不受影响</translation>
+    </message>
+    <message>
+        <source>The passive node lacks execution plans of the active one</source>
+        <translation>被动节点缺少主动节点的执行计划</translation>
+    </message>
+    <message>
+        <source>The password of a keystore is wrong</source>
+        <translation>密钥库的密码错误</translation>
+    </message>
+    <message>
+        <source>The registry cannot use its database</source>
+        <translation>注册表无法使用其数据库</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
+        <translation>%1 是没有地址的独立服务器；请创建部署包，或在其主机上运行 `das-setup apply`</translation>
     </message>
 </context>
 <context>
