@@ -7446,6 +7446,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو شغّل `das-setup apply` على مضيفه</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>%1 غير موجود؛ استخدم --secrets FILE</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7422,6 +7422,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 ist ein Einzelserver ohne Adresse; erstellen Sie ein Bundle, oder führen Sie `das-setup apply` auf seinem Host aus</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>%1 fehlt; verwenden Sie --secrets FILE</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7422,6 +7422,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 es un servidor independiente sin dirección; cree un paquete, o ejecute `das-setup apply` en su host</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>Falta %1; use --secrets FILE</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

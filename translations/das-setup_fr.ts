@@ -7420,7 +7420,11 @@
     </message>
     <message>
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
-        <translation>%1 est un serveur autonome sans adresse ; créez une archive, ou exécutez `das-setup apply` sur son hôte</translation>
+        <translation>%1 est un serveur autonome sans adresse&#xa0;; créez une archive, ou exécutez `das-setup apply` sur son hôte</translation>
+    </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>%1 est manquant ; utilisez --secrets FILE</translation>
     </message>
 </context>
 <context>

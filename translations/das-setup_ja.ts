@@ -7416,6 +7416,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 はアドレスのないスタンドアロンサーバーです。バンドルを作成するか、そのホストで `das-setup apply` を実行してください</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>%1 がありません。--secrets FILE を使ってください</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7422,6 +7422,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 é um servidor autônomo sem endereço; crie um bundle, ou execute `das-setup apply` no host dele</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>Falta %1; use --secrets FILE</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

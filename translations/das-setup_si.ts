@@ -7422,6 +7422,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 ලිපිනයක් නැති තනි සේවාදායකයකි; බන්ඩලයක් සාදන්න, නැතහොත් එහි ධාරකයේ `das-setup apply` ධාවනය කරන්න</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>%1 නැත; --secrets FILE භාවිත කරන්න</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

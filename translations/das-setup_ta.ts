@@ -7422,6 +7422,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 முகவரி இல்லாத தனித்த சேவையகம்; ஒரு பொதியை உருவாக்கவும், அல்லது அதன் ஹோஸ்டில் `das-setup apply`-ஐ இயக்கவும்</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>%1 இல்லை; --secrets FILE-ஐப் பயன்படுத்தவும்</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

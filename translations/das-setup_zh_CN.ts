@@ -7416,6 +7416,10 @@
         <source>%1 is a standalone server without an address; create a bundle, or run `das-setup apply` on its host</source>
         <translation>%1 是没有地址的独立服务器；请创建部署包，或在其主机上运行 `das-setup apply`</translation>
     </message>
+    <message>
+        <source>%1 is missing; use --secrets FILE</source>
+        <translation>缺少 %1；请使用 --secrets FILE</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

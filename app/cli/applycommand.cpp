@@ -88,16 +88,16 @@ void runApply(const CommandArguments &arguments, CommandContext &context)
     const Result<QList<NodePlan>> nodes = chosenNodes(*loaded, arguments.text(u"--node"_s));
     if (!nodes)
         return context.stop(ExitUsage, nodes.error());
+    QList<NodeStart> starts;
+    for (const NodePlan &node : *nodes)
+        starts.append({node, node.home});
     const Result<Secrets> secrets =
-        readSecrets(arguments.text(u"--secrets"_s), missingSecrets(loaded->plan, {}), loaded->plan,
-                    context, furtherSecrets(loaded->plan));
+        readPlanSecrets(arguments.text(u"--secrets"_s), loaded->plan,
+                        haveOwnPasswords(starts, *loaded->profile), context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
     if (!recover(*nodes, context))
         return;
-    QList<NodeStart> starts;
-    for (const NodePlan &node : *nodes)
-        starts.append({node, node.home});
     std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
     if (!packs)
         return;

@@ -48,13 +48,13 @@ void runBundle(const CommandArguments &arguments, CommandContext &context)
     const bool isFull = arguments.flag(u"--full"_s);
     if (const Result<> usable = isFull ? checkIsNoFolder(source) : Result<>(); !usable)
         return context.stop(ExitUsage, usable.error());
+    const QList<NodeStart> starts = startsOfBundles(loaded->work({}));
     const Result<Secrets> secrets =
-        readSecrets(arguments.text(u"--secrets"_s), missingSecrets(loaded->plan, {}), loaded->plan,
-                    context, furtherSecrets(loaded->plan));
+        readPlanSecrets(arguments.text(u"--secrets"_s), loaded->plan,
+                        haveOwnPasswords(starts, *loaded->profile), context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
-    const std::optional<PackSurveys> packs =
-        surveyPacks(startsOfBundles(loaded->work({})), *loaded, context);
+    const std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
     if (!packs)
         return;
     const Interruption interruption;

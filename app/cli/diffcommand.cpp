@@ -16,15 +16,6 @@ namespace das {
 
 namespace {
 
-/// Whether somebody else configured these files: then they are compared without the passwords that
-/// nobody gives.
-bool hasOwnPasswords(const NodeStart &start, const PackSurveys &packs)
-{
-    return !packs.homes.value(start.path).edited.isEmpty() &&
-           (start.path == start.node.snapshot ||
-            writtenFiles(start.path).value_or(QList<WrittenFile>()).isEmpty());
-}
-
 QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff &diff)
 {
     return {{u"node"_s, nodeId},
@@ -123,14 +114,9 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     if (!packs)
         return;
     // Who has only the originals is a reviewer, and has no passwords either.
-    const bool needsNone = isSnapshotFile(work.source) ||
-                           std::ranges::all_of(starts, [&packs](const NodeStart &start) {
-                               return hasOwnPasswords(start, *packs);
-                           });
-    const QStringList usual = missingSecrets(loaded->plan, {});
+    const bool needsNone = isSnapshotFile(work.source) || haveOwnPasswords(starts, *work.profile);
     const Result<Secrets> secrets =
-        readSecrets(arguments.text(u"--secrets"_s), needsNone ? QStringList() : usual, loaded->plan,
-                    context, (needsNone ? usual : QStringList()) + furtherSecrets(loaded->plan));
+        readPlanSecrets(arguments.text(u"--secrets"_s), loaded->plan, needsNone, context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
     work.secrets = *secrets;

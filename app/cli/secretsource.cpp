@@ -1,5 +1,6 @@
 #include "cli/secretsource.h"
 
+#include "change/computechanges.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
 #include "plan/databases.h"
@@ -185,6 +186,14 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
             secrets.insert(name, value);
     }
     return secrets;
+}
+
+Result<Secrets> readPlanSecrets(const QString &secretsFile, const ClusterPlan &plan,
+                                bool areOptional, const CommandContext &context)
+{
+    const QStringList usual = missingSecrets(plan, {});
+    return areOptional ? readSecrets(secretsFile, {}, plan, context, usual + furtherSecrets(plan))
+                       : readSecrets(secretsFile, usual, plan, context, furtherSecrets(plan));
 }
 
 } // namespace das

@@ -13,6 +13,10 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optional = {});
 
+/// The same of all passwords of a plan. `areOptional`: none is asked for or missed.
+Result<Secrets> readPlanSecrets(const QString &secretsFile, const ClusterPlan &plan,
+                                bool areOptional, const CommandContext &context);
+
 /// Asks for a password on the terminal, without showing it; nothing where nobody can be asked.
 std::optional<QString> promptFor(const QString &name, const CommandContext &context);
 

@@ -13,8 +13,6 @@
 #include "support/fileio.h"
 #include "support/text.h"
 
-#include <QFileInfo>
-
 #include <algorithm>
 
 namespace das {
@@ -170,12 +168,25 @@ QList<SourceName> sourcesLeftBehind(const Facts &facts, const HomeNames &names,
     return left.values();
 }
 
-/// Whether that is a folder of this computer, and no longer as it was unpacked.
-bool isConfigured(const QString &home, const ProductProfile &profile)
+/// The password that these changes need, where the files' own would not do and nobody gave it.
+QString lackingPassword(const Facts &facts, const HomeNames &names, const Secrets &secrets,
+                        const NodeChanges &changes)
 {
-    const Result<std::unique_ptr<PackSource>> pack =
-        QFileInfo(home).isDir() ? openPack(home) : fail({});
-    return pack && !editedFiles(**pack, profile).isEmpty();
+    for (const QString &purpose : names.sources.keys()) {
+        if (!secrets.contains(kDatabasePasswordName) &&
+            facts.hold(u"%1.isPlanned %1.hasPassword"_s.arg(purpose)) &&
+            facts.texts.value(purpose + u".plainPassword"_s).isEmpty())
+            return kDatabasePasswordName;
+    }
+    const auto changesSync = [](const FileChange &file) {
+        return std::ranges::any_of(file.changes, [](const Change &change) {
+            return change.editId.startsWith("sync."_L1);
+        });
+    };
+    return facts.hold(u"sync.isSvn !svn.hasPassword"_s) &&
+                   std::ranges::any_of(changes.files, changesSync)
+               ? QString(kSvnPasswordName)
+               : QString();
 }
 
 /// The node fills in the secrets of each file from that file alone.
@@ -275,6 +286,8 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         if (const Result<> stored = storePasswords(m_profile, m_pack, changes); !stored)
             return tl::unexpected(stored.error());
     }
+    if (const QString name = lackingPassword(facts, *m_names, m_secrets, changes); !name.isEmpty())
+        changes.objection = Text::tr("%1 is missing; use --secrets FILE").arg(name);
     if (changes.unchanged)
         checkSecretsStay(changes);
     return changes;

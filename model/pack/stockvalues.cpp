@@ -94,4 +94,10 @@ QStringList editedFiles(const PackSource &pack, const ProductProfile &profile)
     return edited;
 }
 
+bool isConfigured(const QString &path, const ProductProfile &profile)
+{
+    const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
+    return pack && !editedFiles(**pack, profile).isEmpty();
+}
+
 } // namespace das

@@ -11,4 +11,7 @@ namespace das {
 /// that was edited elsewhere is not noticed.
 QStringList editedFiles(const PackSource &pack, const ProductProfile &profile);
 
+/// Whether there is a home or a snapshot at that path, and has such files.
+bool isConfigured(const QString &path, const ProductProfile &profile);
+
 } // namespace das

@@ -2,13 +2,17 @@
 
 #include "apply/backupset.h"
 #include "apply/homechanges.h"
+#include "apply/writtenfiles.h"
 #include "pack/packproduct.h"
 #include "pack/snapshot.h"
+#include "pack/stockvalues.h"
 #include "support/text.h"
 
 #include <QDateTime>
 #include <QFileInfo>
 #include <QSysInfo>
+
+#include <algorithm>
 
 namespace das {
 
@@ -114,6 +118,16 @@ QList<NodeStart> startsAsTheyAre(const ClusterWork &work)
             path = node.home;
     }
     return starts;
+}
+
+bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &profile)
+{
+    return std::ranges::all_of(starts, [&profile](const NodeStart &start) {
+        const bool isOwn = start.path == start.node.snapshot ||
+                           (start.path == start.node.home &&
+                            writtenFiles(start.path).value_or(QList<WrittenFile>()).isEmpty());
+        return isOwn && isConfigured(start.path, profile);
+    });
 }
 
 Result<> forEachNode(const ClusterWork &work, const QList<NodeStart> &nodes,

@@ -41,6 +41,10 @@ QList<NodeStart> startsOfBundles(const ClusterWork &work);
 /// The same, but from its home where that is a folder of this computer, and not as in its snapshot.
 QList<NodeStart> startsAsTheyAre(const ClusterWork &work);
 
+/// Whether somebody else configured the files of all these nodes: then the passwords that nobody
+/// gives stay as they are.
+bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &profile);
+
 /// Computes what one node after the other becomes, on one thread. It refers to the work.
 class WorkChanges {
 public:

@@ -567,6 +567,30 @@ private slots:
         }
     }
 
+    void passwords_that_nobody_gives_stay()
+    {
+        setUpByHand();
+        import();
+        qunsetenv(kDatabasePasswordVariable);
+        qunsetenv(kSvnPasswordVariable);
+        m_plan.cluster.domain = u"other.domain"_s;
+        bundle(u"receiver1"_s);
+        QVERIFY(!QFile::exists(path(u"receiver1/das-setup/files"_s) + kConf + u"datasources"_s));
+        const QStringList apply{u"apply"_s, planFile(), u"--node"_s};
+        const CliRun run = runVerb(apply + QStringList{u"receiver2"_s});
+        QVERIFY2(run.out.contains("axis2.xml") && !run.out.contains("datasources"),
+                 (run.out + run.err).constData());
+        // Another account does not have the old one.
+        m_plan.deploymentSync.user = u"other"_s;
+        save();
+        QVERIFY(
+            runVerb(apply + QStringList{u"indexer1"_s}).err.contains("svn.password is missing"));
+        m_plan.connection().user = u"other"_s;
+        save();
+        QVERIFY(
+            runVerb(apply + QStringList{u"indexer1"_s}).err.contains("mysql.password is missing"));
+    }
+
     void a_folder_of_the_same_name_is_not_the_node()
     {
         setUpByHand();
