@@ -4,15 +4,7 @@
 
 #include <QProcess>
 
-#include <algorithm>
-
 namespace das {
-
-namespace {
-
-/// How often a wait looks whether the run was cancelled.
-
-} // namespace
 
 Result<> askProgram(const ProbeRun &run, const ProgramCall &call,
                     const std::function<void(const QByteArray &line)> &take)
@@ -21,12 +13,13 @@ Result<> askProgram(const ProbeRun &run, const ProgramCall &call,
     process.setProcessEnvironment(call.environment);
     process.start(call.program, call.arguments);
     process.write(call.input);
-    while (process.state() != QProcess::NotRunning && run.remainingMs() > 0) {
-        process.waitForReadyRead(std::min(kSliceMs, run.remainingMs()));
+    const bool hasEnded = run.waitUntil([&](int ms) {
+        process.waitForReadyRead(ms);
         while (process.canReadLine())
             take(process.readLine().trimmed());
-    }
-    if (process.state() != QProcess::NotRunning) {
+        return process.state() == QProcess::NotRunning;
+    });
+    if (!hasEnded) {
         process.kill();
         process.waitForFinished();
         return {};

@@ -21,11 +21,10 @@ Result<QHostInfo> lookUp(const QString &what, const ProbeRun &run)
     auto promise = std::make_shared<std::promise<QHostInfo>>();
     std::future<QHostInfo> future = promise->get_future();
     std::thread([what, promise] { promise->set_value(QHostInfo::fromName(what)); }).detach();
-    while (run.remainingMs() > 0) {
-        const std::chrono::milliseconds slice(std::min(kSliceMs, run.remainingMs()));
-        if (future.wait_for(slice) == std::future_status::ready)
-            return future.get();
-    }
+    if (run.waitUntil([&future](int ms) {
+            return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
+        }))
+        return future.get();
     return fail(Text::tr("the name server did not respond for %1 within %2")
                     .arg(what, secondsText(run.budget())));
 }

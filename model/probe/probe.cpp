@@ -40,6 +40,15 @@ int ProbeRun::remainingMs() const
     return int(std::max<qint64>(0, m_budget.count() - m_clock.elapsed()));
 }
 
+bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
+{
+    while (const int remaining = remainingMs()) {
+        if (waitFor(std::min(kSliceMs, remaining)))
+            return true;
+    }
+    return false;
+}
+
 void ProbeRun::report(const QString &check, ProbeStatus status, const QString &summary,
                       const QString &hint, const QJsonObject &facts)
 {

@@ -86,6 +86,9 @@ public:
     /// What is left of the budget in milliseconds; 0 once it is used up or the run was cancelled.
     int remainingMs() const;
     bool isCancelled() const { return m_isCancelled && m_isCancelled(); }
+    /// Calls `waitFor`, which waits that many milliseconds at most, until it says that the wait is
+    /// over. False where the budget is used up first, or the run is cancelled.
+    bool waitUntil(const std::function<bool(int ms)> &waitFor) const;
     const ProbeTask &task() const { return m_task; }
 
     /// Reports the check `id`, which took the time since the last report.

@@ -15,7 +15,6 @@ namespace das {
 
 namespace {
 
-/// How often a wait looks whether the run was cancelled.
 /// More than this is never read ahead, whatever the other side sends.
 constexpr qint64 kReadAhead = 65'536;
 
@@ -35,7 +34,8 @@ SocketFailure failureOf(QAbstractSocket::SocketError error)
     }
 }
 
-/// Whether a wait only took its time: Qt 6.8 on a busy machine then names no error at all.
+/// Whether a wait only took its time: Qt 6.8 on a busy machine then names no error at all, nor
+/// does any where encryption got bytes of its own.
 bool isSliceOver(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||
@@ -67,18 +67,17 @@ bool ProbeSocket::connectToHost()
     m_address = *address;
     // waitForConnected() cannot be continued after a slice of the time.
     QEventLoop loop;
-    QTimer slices;
-    QObject::connect(&slices, &QTimer::timeout, &loop, [this, &loop] {
-        if (m_run.remainingMs() == 0)
-            loop.quit();
-    });
     QObject::connect(m_socket.get(), &QAbstractSocket::connected, &loop, &QEventLoop::quit);
     QObject::connect(m_socket.get(), &QAbstractSocket::errorOccurred, &loop, &QEventLoop::quit);
-    slices.start(kSliceMs);
     m_socket->connectToHost(m_address, quint16(m_port));
-    if (m_socket->state() == QAbstractSocket::ConnectingState ||
-        m_socket->state() == QAbstractSocket::HostLookupState)
+    m_run.waitUntil([this, &loop](int ms) {
+        if (m_socket->state() != QAbstractSocket::ConnectingState &&
+            m_socket->state() != QAbstractSocket::HostLookupState)
+            return true;
+        QTimer::singleShot(ms, &loop, &QEventLoop::quit);
         loop.exec();
+        return false;
+    });
     if (m_socket->state() == QAbstractSocket::ConnectedState)
         return true;
     const bool isTimeUp = m_socket->state() != QAbstractSocket::UnconnectedState;
@@ -93,19 +92,9 @@ bool ProbeSocket::startTls()
     auto &socket = static_cast<QSslSocket &>(*m_socket);
     socket.setPeerVerifyMode(QSslSocket::VerifyNone);
     socket.startClientEncryption();
-    while (!socket.isEncrypted()) {
-        if (m_run.remainingMs() == 0) {
-            fail(SocketFailure::Slow);
-            return false;
-        }
-        if (!socket.waitForEncrypted(std::min(kSliceMs, m_run.remainingMs())) &&
-            !isSliceOver(socket)) {
-            m_reason = socket.errorString();
-            fail(failureOf(socket.error()));
-            return false;
-        }
-    }
-    return true;
+    return waitUntil([&socket] { return socket.isEncrypted(); },
+                     [&socket](int ms) { return socket.waitForEncrypted(ms); },
+                     SocketFailure::Slow);
 }
 
 QString ProbeSocket::tlsVersion() const
@@ -118,41 +107,35 @@ QString ProbeSocket::tlsVersion() const
 bool ProbeSocket::write(const QByteArray &bytes)
 {
     m_socket->write(bytes);
-    while (m_socket->bytesToWrite() > 0) {
-        if (m_run.remainingMs() == 0) {
-            fail(SocketFailure::Slow);
-            return false;
-        }
-        if (!m_socket->waitForBytesWritten(std::min(kSliceMs, m_run.remainingMs())) &&
-            !isSliceOver(*m_socket)) {
-            m_reason = m_socket->errorString();
-            fail(failureOf(m_socket->error()));
-            return false;
-        }
-    }
-    return true;
+    return waitUntil([this] { return m_socket->bytesToWrite() == 0; },
+                     [this](int ms) { return m_socket->waitForBytesWritten(ms); },
+                     SocketFailure::Slow);
 }
 
 bool ProbeSocket::waitForBytes()
 {
-    while (m_socket->bytesAvailable() == 0) {
-        const int remaining = m_run.remainingMs();
-        if (remaining == 0) {
-            fail(m_gotBytes ? SocketFailure::Slow : SocketFailure::Silent);
-            return false;
-        }
-        if (m_socket->waitForReadyRead(std::min(kSliceMs, remaining)))
-            break;
-        // Encryption has bytes of its own, after which there is nothing yet, and no error.
-        if (m_socket->bytesAvailable() == 0 && !isSliceOver(*m_socket) &&
-            m_socket->error() != QAbstractSocket::UnknownSocketError) {
-            m_reason = m_socket->errorString();
-            fail(failureOf(m_socket->error()));
-            return false;
-        }
-    }
+    const auto hasBytes = [this] { return m_socket->bytesAvailable() > 0; };
+    const auto waitFor = [&](int ms) { return m_socket->waitForReadyRead(ms) || hasBytes(); };
+    if (!waitUntil(hasBytes, waitFor, m_gotBytes ? SocketFailure::Slow : SocketFailure::Silent))
+        return false;
     m_gotBytes = true;
     return true;
+}
+
+bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
+                            const std::function<bool(int ms)> &waitFor, SocketFailure whenLate)
+{
+    bool hasFailed = false;
+    const bool isInTime = isDone() || m_run.waitUntil([&](int ms) {
+        hasFailed = !waitFor(ms) && !isSliceOver(*m_socket);
+        return hasFailed || isDone();
+    });
+    if (isInTime && !hasFailed)
+        return true;
+    if (hasFailed)
+        m_reason = m_socket->errorString();
+    fail(hasFailed ? failureOf(m_socket->error()) : whenLate);
+    return false;
 }
 
 QByteArray ProbeSocket::read(qsizetype size)

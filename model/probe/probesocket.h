@@ -59,6 +59,9 @@ public:
 
 private:
     bool waitForBytes();
+    /// `waitFor` is one of the socket's own; an error of that ends the wait.
+    bool waitUntil(const std::function<bool()> &isDone, const std::function<bool(int ms)> &waitFor,
+                   SocketFailure whenLate);
     void fail(SocketFailure failure);
 
     ProbeRun &m_run;

@@ -16,8 +16,6 @@ namespace das {
 namespace {
 
 constexpr int kSessionTimeoutMs = 4000;
-/// How often a wait looks whether the run was cancelled.
-constexpr std::chrono::milliseconds kSlice{50};
 
 /// What libzookeeper's threads tell ours.
 struct Mailbox {
@@ -100,15 +98,11 @@ struct ZooKeeperSession::Private {
     bool waitFor(IsDone isDone)
     {
         std::unique_lock lock(mailbox.mutex);
-        while (!isDone()) {
-            const std::chrono::milliseconds left(run.remainingMs());
-            if (left.count() == 0) {
-                isHanging = true;
-                return false;
-            }
-            mailbox.changed.wait_for(lock, std::min(kSlice, left));
-        }
-        return true;
+        const bool isInTime = isDone() || run.waitUntil([&](int ms) {
+            return mailbox.changed.wait_for(lock, std::chrono::milliseconds(ms), isDone);
+        });
+        isHanging = isHanging || !isInTime;
+        return isInTime;
     }
 
     /// The answer to what `ask` starts; nothing if there is no such znode.

@@ -78,15 +78,14 @@ SocketWatch::~SocketWatch()
 
 void SocketWatch::watch()
 {
-    constexpr std::chrono::milliseconds kSlice(kSliceMs);
     std::unique_lock lock(m_mutex);
-    while (!m_over.wait_for(lock, kSlice, [this] { return m_isOver; })) {
-        if (m_run.remainingMs() > 0)
-            continue;
-        m_hasShutDown = true;
-        ::shutdown(m_handle, SHUT_RDWR);
+    const auto waitFor = [this, &lock](int ms) {
+        return m_over.wait_for(lock, std::chrono::milliseconds(ms), [this] { return m_isOver; });
+    };
+    if (m_run.waitUntil(waitFor) || m_isOver)
         return;
-    }
+    m_hasShutDown = true;
+    ::shutdown(m_handle, SHUT_RDWR);
 }
 
 MySqlSession::MySqlSession(const ProbeRun &run) : m_run(run)
@@ -113,10 +112,8 @@ int MySqlSession::waitFor(int events)
     const bool reads = (events & MYSQL_WAIT_READ) != 0;
     const bool writes = (events & MYSQL_WAIT_WRITE) != 0;
     pollfd waiting{handle, short((reads ? POLLIN : 0) | (writes ? POLLOUT : 0)), 0};
-    while (const int remaining = m_run.remainingMs()) {
-        if (::poll(&waiting, 1, std::min(kSliceMs, remaining)) > 0)
-            return events & ~MYSQL_WAIT_TIMEOUT;
-    }
+    if (m_run.waitUntil([&waiting](int ms) { return ::poll(&waiting, 1, ms) > 0; }))
+        return events & ~MYSQL_WAIT_TIMEOUT;
     // The library's call has to come to its end; this is what ends it at once.
     m_isTimeUp = true;
     ::shutdown(handle, SHUT_RDWR);
