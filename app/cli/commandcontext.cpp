@@ -193,15 +193,18 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Loa
         else
             packs.homes.insert(path, survey);
     }
+    // A node from the pack takes the membership from its own folder.
+    for (const auto &[node, path] : starts) {
+        if (loaded.plan.cluster.membership == Membership::Keep && path == source)
+            packs.homes.insert(surveyHomes({node.home}, loaded.plan.product));
+    }
     return packs;
 }
 
 void warnOfPacks(const LoadedPlan &loaded, const PackSurveys &packs, const CommandContext &context)
 {
     for (const Issue &issue : validate(loaded.plan, loaded.profile, packs)) {
-        // Only the changes of a node tell where it gets its membership from.
-        if (isPackRule(issue.id) && issue.severity == Severity::Warning &&
-            issue.id != "pack.membership"_L1)
+        if (isPackRule(issue.id) && issue.severity == Severity::Warning)
             context.message(lineOf(issue));
     }
 }

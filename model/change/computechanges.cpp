@@ -227,13 +227,12 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
         if (const Result<> valid = checkPassword(password, name); !valid)
             return failAt(passwordKey(name), valid.error());
     }
-    const bool lacksSettings =
-        (!node.like.isEmpty() || m_plan.cluster.membership == Membership::Keep) &&
-        editedFiles(m_pack, m_profile).isEmpty();
-    if (lacksSettings && (!node.like.isEmpty() || isConfigured(node.home, m_profile)))
+    const bool isKept = m_plan.cluster.membership == Membership::Keep;
+    if ((isKept || !node.like.isEmpty()) && editedFiles(m_pack, m_profile).isEmpty() &&
+        (!node.like.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return edited(node).map([&](NodeChanges changes) {
-        if (lacksSettings && !m_names->hasOwnScheme)
+        if (isKept && !m_names->hasOwnScheme && !m_names->isClustered)
             changes.objection =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "

@@ -116,6 +116,7 @@ HomeNames namesOf(const HomeFiles &files, const HomeValues &values, const Produc
         sources, [&files](const DataSource &source) { return files.isEncrypted(source.alias); });
     names.hasPlainSvnPassword =
         values.value(u"sync.enabled"_s).text == "true"_L1 && !values.value(u"vault.sync"_s).isThere;
+    names.isClustered = isClustered(values);
     names.hasOwnScheme = hasOwnScheme(values);
     names.hasAddressOfStart = hasAddressOfStart(values);
     names.isInHa = isClustered(values) && isHaWorkerHome(files, values);

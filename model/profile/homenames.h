@@ -33,11 +33,12 @@ struct HomeNames {
     QList<SourceName> ownSources;      ///< of the administrator, for no purpose of a plan
     QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s; ///< of the events
     InstanceName registry;                                 ///< behind /_system/governance
-    InstanceName configRegistry;   ///< behind /_system/config, where that is another database
-    QString configMountInstance;   ///< what mounts /_system/config from the same database
-    QSet<QString> settledStores;   ///< record stores beside EVENT_STORE that lie where all see them
-    QSet<QString> members;         ///< well-known members, "host:port"
-    QStringList modesBeforeHa;     ///< of the event processor, enabled and in front of HA
+    InstanceName configRegistry; ///< behind /_system/config, where that is another database
+    QString configMountInstance; ///< what mounts /_system/config from the same database
+    QSet<QString> settledStores; ///< record stores beside EVENT_STORE that lie where all see them
+    QSet<QString> members;       ///< well-known members, "host:port"
+    QStringList modesBeforeHa;   ///< of the event processor, enabled and in front of HA
+    bool isClustered = false;
     bool hasOwnScheme = false;     ///< of membership, such as that of a cloud
     bool isVaultEncrypted = false; ///< ciphertool.sh has run
     bool hasPlainSvnPassword = false;

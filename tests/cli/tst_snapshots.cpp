@@ -500,8 +500,12 @@ private slots:
         bundle(u"indexer1"_s);
         QVERIFY(readFile(path(u"indexer1"_s) + axis2).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
+        QVERIFY(runVerb({u"diff"_s, planFile()}).err.contains("pack.membership"));
+        // A pack in which something else was changed has no scheme either.
+        const QString carbon = m_plan.source + kConf + u"carbon.xml"_s;
+        put(carbon, readFile(carbon).value().replace("<Offset>0", "<Offset>1"));
         const CliRun lost = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
-        QVERIFY2(lost.exitCode != ExitDone && lost.err.contains("indexer1 would not join"),
+        QVERIFY2(lost.exitCode != ExitDone && lost.err.contains("would not join"),
                  lost.err.constData());
     }
 
