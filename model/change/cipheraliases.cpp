@@ -309,9 +309,9 @@ Result<QList<EditOp>> userStoreAliases(const ProductProfile &profile, const Entr
     return ops;
 }
 
-/// What ciphertool.sh will leave as plain text: "axis2.xml: secretKey".
-QStringList secretsLeft(const ProductProfile &profile, const PackSource &pack,
-                        const NodeChanges &changes, const Documents &documents)
+/// Names what ciphertool.sh will leave as plain text: "axis2.xml: secretKey".
+void noteSecretsLeft(const ProductProfile &profile, const PackSource &pack,
+                     const Documents &documents, NodeChanges &changes)
 {
     QStringList paths;
     for (const FileChange &file : changes.files)
@@ -327,7 +327,10 @@ QStringList secretsLeft(const ProductProfile &profile, const PackSource &pack,
                                        : secretsIn(documents.bytes(path)))
             left.append(path.section(u'/', -1) + u": "_s + name);
     }
-    return left;
+    if (!left.isEmpty())
+        changes.notes.append(
+            Text::tr("These secrets are not in Secure Vault and stay plain text: %1")
+                .arg(left.join(u", "_s)));
 }
 
 /// Edits a file of the node once more.
@@ -355,6 +358,12 @@ Result<> edit(DocumentKind kind, const QString &path, const Entries &entries,
 }
 
 } // namespace
+
+void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
+{
+    const WrittenPack written(pack, changes);
+    noteSecretsLeft(profile, pack, Documents(written, profile.analyticsFolder()), changes);
+}
 
 Result<> storePasswords(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
 {
@@ -386,10 +395,7 @@ Result<> storePasswords(const ProductProfile &profile, const PackSource &pack, N
         });
     if (!stored)
         return stored;
-    if (const QStringList left = secretsLeft(profile, pack, changes, documents); !left.isEmpty())
-        changes.notes.append(
-            Text::tr("These secrets are not in Secure Vault and stay plain text: %1")
-                .arg(left.join(u", "_s)));
+    noteSecretsLeft(profile, pack, documents, changes);
     return entriesOf(written, textFile).and_then([&tool](const Entries &entries) {
         return checkPairs(*tool, entries);
     });

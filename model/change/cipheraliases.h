@@ -15,4 +15,7 @@ namespace das {
 Result<> storePasswords(const ProductProfile &profile, const PackSource &pack,
                         NodeChanges &changes);
 
+/// Only the note of that, for a vault that is encrypted already and stays as it is.
+void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes);
+
 } // namespace das

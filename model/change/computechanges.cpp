@@ -277,11 +277,9 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         m_copies = std::move(*copies);
     }
     changes.files.append(*m_copies);
-    const auto isOfVault = [](const FileChange &file) {
-        return file.path.contains("/security/cipher-"_L1);
-    };
-    if (m_plan.cluster.secureVault &&
-        (!m_names->isVaultEncrypted || std::ranges::any_of(changes.files, isOfVault))) {
+    if (m_plan.cluster.secureVault && m_names->isVaultEncrypted) {
+        notePlainSecrets(m_profile, m_pack, changes);
+    } else if (m_plan.cluster.secureVault) {
         if (const Result<> stored = storePasswords(m_profile, m_pack, changes); !stored)
             return tl::unexpected(stored.error());
     }

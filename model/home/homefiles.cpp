@@ -127,9 +127,13 @@ Result<> HomeFiles::take(const PackSource &pack, const ProductProfile &profile)
         m_properties = propertyEntries(*m_spark);
     // It only tells roles and the heap size, which may be unknown.
     m_launcher = decoded(pack, DocumentKind::Shell, profile.launcher).value_or(std::nullopt);
-    m_cipherText =
-        decoded(pack, DocumentKind::CipherText, folder + u"security/cipher-text.properties"_s)
-            .value_or(std::nullopt);
+    if (const auto texts =
+            decoded(pack, DocumentKind::CipherText, folder + u"security/cipher-text.properties"_s)
+                .value_or(std::nullopt))
+        m_isVaultEncrypted =
+            std::ranges::any_of(propertyEntries(*texts), [&texts](const PropertyEntry &entry) {
+                return isEncrypted(*texts, entry.key);
+            });
     return {};
 }
 
@@ -213,11 +217,6 @@ QStringList HomeFiles::dataSourceFiles() const
             files.append(file);
     }
     return files;
-}
-
-bool HomeFiles::isEncrypted(const QString &alias) const
-{
-    return m_cipherText && !alias.isEmpty() && das::isEncrypted(*m_cipherText, alias);
 }
 
 HomeValue HomeFiles::javaOption(const QString &option) const

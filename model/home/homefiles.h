@@ -67,8 +67,8 @@ public:
     QStringList dataSourceFiles() const;
     /// The value of an option of the launcher's java command: "-Xmx", "-Dname".
     HomeValue javaOption(const QString &option) const;
-    /// Whether cipher-text.properties holds the password of that alias encrypted.
-    bool isEncrypted(const QString &alias) const;
+    /// Whether ciphertool.sh has run.
+    bool isVaultEncrypted() const { return m_isVaultEncrypted; }
 
 private:
     Result<> take(const PackSource &pack, const ProductProfile &profile);
@@ -80,7 +80,7 @@ private:
     std::optional<SourceText> m_spark;
     QList<PropertyEntry> m_properties; ///< of Spark
     std::optional<SourceText> m_launcher;
-    std::optional<SourceText> m_cipherText;
+    bool m_isVaultEncrypted = false;
 };
 
 } // namespace das

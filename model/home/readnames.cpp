@@ -112,10 +112,8 @@ HomeNames namesOf(const HomeFiles &files, const HomeValues &values, const Produc
     names.modesBeforeHa = modesBeforeHa(files);
     const HomeValue count = values.value(u"tasks.serverCount"_s);
     names.taskServerCount = count.isThere ? count.text.trimmed().toInt() : -1;
-    names.isVaultEncrypted = std::ranges::any_of(
-        sources, [&files](const DataSource &source) { return files.isEncrypted(source.alias); });
-    names.hasPlainSvnPassword =
-        values.value(u"sync.enabled"_s).text == "true"_L1 && !values.value(u"vault.sync"_s).isThere;
+    names.isVaultEncrypted = files.isVaultEncrypted();
+    names.hasSvnAlias = values.value(u"vault.sync"_s).isThere;
     names.isClustered = isClustered(values);
     names.hasOwnScheme = hasOwnScheme(values);
     names.hasAddressOfStart = hasAddressOfStart(values);

@@ -54,15 +54,14 @@ QString vaultFlagOf(TableSource tables)
     return u"vault.isOn"_s;
 }
 
-/// Returns whether the password is in the vault. One that is encrypted already gets only those of
-/// new datasources: any other would stay plain text there, and the next start would fail (facts:
-/// vault, ciphertool.sh).
+/// Returns whether the password is in the vault. One that is encrypted already gets no more: they
+/// would stay plain text there, and the next start would fail (facts: vault, ciphertool.sh).
 bool addVaultFacts(Facts &facts, const Opened &opened, const SourceName &source,
                    const HomeNames &names)
 {
     const bool hasAlias = !source.alias.isEmpty();
-    const bool getsAlias = !hasAlias && facts.hold(vaultFlagOf(opened.tables)) &&
-                           (!names.isVaultEncrypted || source.url.isEmpty());
+    const bool getsAlias =
+        !hasAlias && facts.hold(vaultFlagOf(opened.tables)) && !names.isVaultEncrypted;
     const bool isInVault = getsAlias || (hasAlias && facts.hold(u"vault.isOn"_s));
     facts.texts.insert(opened.key + u".alias"_s,
                        hasAlias ? source.alias

@@ -69,7 +69,7 @@ bool vaultCoversStatistics(const Source &from)
 bool isSvnInVault(const Source &from)
 {
     return from.plan.cluster.secureVault &&
-           !(from.names.isVaultEncrypted && from.names.hasPlainSvnPassword);
+           (!from.names.isVaultEncrypted || from.names.hasSvnAlias);
 }
 
 QString svnPassword(const Source &from)

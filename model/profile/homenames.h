@@ -41,7 +41,7 @@ struct HomeNames {
     bool isClustered = false;
     bool hasOwnScheme = false;     ///< of membership, such as that of a cloud
     bool isVaultEncrypted = false; ///< ciphertool.sh has run
-    bool hasPlainSvnPassword = false;
+    bool hasSvnAlias = false;
     int taskServerCount = -1; ///< -1: none stands there
     // Of homes that are in a cluster already:
     bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts

@@ -466,6 +466,22 @@ private slots:
         QCOMPARE(notes().size(), 1);
     }
 
+    void an_encrypted_vault_gets_no_plain_password_and_that_is_said()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
+                                      "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
+        homes.plan.cluster.secureVault = true;
+        const Result<NodeChanges> changes =
+            computeChanges(*homes.opened.profile, homes.plan, homes.plan.nodes[0],
+                           test::kHomeSecrets, *homes.edited[0]);
+        QVERIFY_OK(changes);
+        for (const FileChange &file : changes->files)
+            QVERIFY2(!file.path.contains("cipher"_L1) && !file.after.contains("secretAlias=\"Data"),
+                     qPrintable(file.path));
+        QCOMPARE(changes->notes.filter(u"metrics-datasources.xml: password"_s).size(), 1);
+    }
+
     void renamed_server_is_recognised()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.4.0"_s));
