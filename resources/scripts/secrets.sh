@@ -68,7 +68,7 @@ function measure(kind, lead, rest,    end) {
             skip = RSTART + RLENGTH - 1
             size = end - 1 - skip
         }
-    } else if (kind == "line" && match(rest, /^([^\n]*\\\r?\n)*[^\n]*/)) {
+    } else if (kind == "line" && match(rest, (ENVIRON["das_path"] ~ /\.sh$/ ? "^" : continued) "[^\n]*")) {
         size = RLENGTH
         if (substr(rest, 1, size) ~ /^\[.*\][ \t\r]*$/ && match(rest, /^[^\n]*\]/)) {
             skip = 1 # the brackets tell that it is not encrypted yet
@@ -145,7 +145,10 @@ function filled(whole, values, count,    place, at, out) {
     return whole
 }
 
-BEGIN { part = 1 }
+BEGIN {
+    part = 1
+    continued = "^(([^\n\\\\]|\\\\[^\r\n])*\\\\\r?\n)*" # lines of properties that go on
+}
 $0 == "\001" { part++; begun = 0; next }
 { input[part] = input[part] (begun++ ? "\n" : "") $0 }
 END {

@@ -595,6 +595,18 @@ private slots:
             runVerb(apply + QStringList{u"indexer1"_s}).err.contains("mysql.password is missing"));
     }
 
+    void the_line_behind_a_secret_is_not_hidden()
+    {
+        setUpByHand();
+        const QString node = u"receiver1"_s;
+        append(home(node) + u"/bin/wso2server.sh"_s, "\nDB_PASSWORD=x \\\n  first\n");
+        append(home(node) + kConf + u"analytics/spark/spark-defaults.conf"_s,
+               "\na.password x\\\\\nsecond 1\n");
+        takeSnapshot(node);
+        const QByteArray snapshot = readFile(path(node + kSnapshotSuffix)).value();
+        QVERIFY(snapshot.contains("\n  first\n") && snapshot.contains("\nsecond 1\n"));
+    }
+
     void a_folder_of_the_same_name_is_not_the_node()
     {
         setUpByHand();
