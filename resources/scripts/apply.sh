@@ -136,8 +136,8 @@ check_home() { # MODE BEFORE AFTER PATH
         return # our own last write counts as the stock file
     elif [ "$now" = - ]; then
         object "$home/$4 is missing: it belongs to the stock pack"
-    elif [ -z "$left" ] && has_older_passwords "$4"; then
-        return # somebody else wrote it; after a write of ours, another password is an edit
+    elif { [ -z "$left" ] || [ "$is_ours" = 1 ]; } && has_older_passwords "$4"; then
+        return # but not one that somebody entered after a write of ours
     else
         object "$home/$4 is neither the original file nor this bundle's: it was edited"
         is_edited=1

@@ -532,6 +532,9 @@ private slots:
         const CliRun run = applyBundle(node);
         QVERIFY2(run.exitCode == 0, run.err.constData());
         QCOMPARE(readFile(home(node) + file).value(), expected);
+        qputenv(kDatabasePasswordVariable, "Newer-Secret");
+        bundle(node);
+        QCOMPARE(applyBundle(node).exitCode, 0);
         put(home(node) + file, QByteArray(expected).replace("New-Secret", "By-Hand"));
         QCOMPARE(applyBundle(node).exitCode, 2);
     }
