@@ -133,16 +133,18 @@ void checkMembers(const ClusterPlan &plan, const QSet<QString> &endpoints, qsize
 ClusterPlan withListedAddress(ClusterPlan &plan, ImportNotes &notes)
 {
     QSet<QString> unknown = notes.endpoints;
-    QList<qsizetype> unlisted;
-    for (const qsizetype i : notes.configured()) {
-        const bool isListed = notes.endpoints.contains(endpointOf(plan.nodes[i]));
+    for (const qsizetype i : notes.configured())
         unknown.remove(endpointOf(plan.nodes[i]));
-        if (!isListed && isIpv4(plan.nodes[i].ip) && !isLoopback(plan.nodes[i].ip))
-            unlisted.append(i);
-    }
     unknown.remove(notes.quorumMember);
     const QString listed = unknown.size() == 1 ? *unknown.cbegin() : QString();
     const QString host = hostOf(listed);
+    QList<qsizetype> unlisted = notes.configured();
+    unlisted.removeIf([&](qsizetype i) { // one that has the address of another is listed under that
+        const NodePlan &node = plan.nodes[i];
+        return !isIpv4(node.ip) ||
+               (notes.endpoints.contains(endpointOf(node)) &&
+                (node.ip == host || notes.homes[i].at("ha.eventSync"_L1).text != host));
+    });
     if (unlisted.size() != 1 || !isIpv4(host) || isLoopback(host))
         return plan;
     const HomeReading &home = notes.homes[unlisted.first()];
@@ -156,12 +158,12 @@ ClusterPlan withListedAddress(ClusterPlan &plan, ImportNotes &notes)
     notes.addIssue(
         unlisted.first(),
         home.at(node.ip == host ? "clustering.port"_L1 : "clustering.host"_L1).place,
-        {"import.member.address",
+        {isLoopback(node.ip) ? "node.ip.loopback" : "import.member.address",
          Text::tr("%1 announces %2, but is listed as %3").arg(home.id, endpointOf(node), listed),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    const bool isSlip =
-        listsIt(home) || (node.ip != host && home.at("ha.eventSync"_L1).text == host);
+    const bool isSlip = isLoopback(node.ip) || listsIt(home) ||
+                        (node.ip != host && home.at("ha.eventSync"_L1).text == host);
     node.ip = host;
     node.port = listed.section(u':', -1).toInt();
     if (isSlip)

@@ -401,6 +401,20 @@ private slots:
         QCOMPARE(imported->plan.nodes[node].ip, isCertain ? right.ip : u"192.0.2.99"_s);
     }
 
+    void an_address_that_was_forgotten_or_copied_does_not_spread()
+    {
+        for (const bool isCopied : {false, true}) {
+            Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+            const QString wrong = isCopied ? homes.plan.nodes[0].ip : u"127.0.0.1"_s;
+            homes.edit(1, u"repository/conf/axis2/axis2.xml"_s, u"localMemberHost.>[^<]*"_s,
+                       u"localMemberHost\">"_s + wrong);
+            const Result<ImportedCluster> imported = importHomes(homes.opened);
+            QVERIFY_OK(imported);
+            QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);
+            QCOMPARE(imported->plan.nodes[1].ip, homes.plan.nodes[1].ip);
+        }
+    }
+
     void all_databases_of_a_node_elsewhere_are_one_error_with_each_place()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));

@@ -220,23 +220,24 @@ private slots:
 
     void a_fix_is_a_button()
     {
-        const QString file = m_plan.nodes[1].home + kAxis2;
+        const QString file = m_plan.nodes[5].home + kAxis2;
         const QByteArray before = readFile(file).value();
         QVERIFY_OK(writeFile(
             file,
-            QByteArray(before).replace("\"localMemberHost\">" + m_plan.nodes[1].ip.toUtf8(),
-                                       "\"localMemberHost\">" + m_plan.nodes[0].ip.toUtf8()),
+            QByteArray(before).replace("\"localMemberHost\">" + m_plan.nodes[5].ip.toUtf8(),
+                                       "\"localMemberHost\">" + m_plan.nodes[4].ip.toUtf8()),
             kPublicFile));
         WizardDriver driver(begun());
         read(driver, homesOf(m_plan));
         QVERIFY_OK(writeFile(file, before, kPublicFile));
         auto *list = driver.find<IssuesView>(u"readingList"_s);
         const qsizetype count = list->rows().size();
-        const auto row = std::ranges::find(list->rows(), u"nodes/1/port"_s, &IssueRow::where);
+        const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::where);
+        QVERIFY(row != list->rows().end());
         list->setCurrentIndex(list->model()->index(int(row - list->rows().begin()), 0));
         driver.shot(u"start-reading-fix"_s);
         driver.click(u"readingFixButton"_s);
-        QCOMPARE(driver.session().plan().nodes[1].port, 4001);
+        QCOMPARE(driver.session().plan().nodes[5].port, 4001);
         QCOMPARE(list->rows().size(), count - 1);
     }
 
