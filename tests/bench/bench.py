@@ -131,11 +131,14 @@ class Bench:
 
     def many_homes(self):
         """Each run of `apply` gets new copies of the sample pack."""
+        shutil.unpack_archive(self.path(self.sample["source"]), self.path("pack"))
+        pack = self.path("pack/" + os.listdir(self.path("pack"))[0])
+
         def homes(count):
             shutil.rmtree(self.path("homes"), ignore_errors=True)
             plan = self.cluster(count, spark=dict(self.sample["spark"], masterCount=1, symbolicLink=self.path("link")))
             for number in range(count):
-                shutil.copytree(self.path(self.sample["source"]), self.path(f"homes/n{number}"))
+                shutil.copytree(pack, self.path(f"homes/n{number}"))
             return plan
 
         for count in 700, 70:
