@@ -4268,10 +4268,6 @@
         <translation>ينتظر بدء التشغيل خوادم (%1) لنوع المهام %2</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>شغّل العقد الأخرى ذات هذا الدور؛ يجب ألا يزيد taskServerCount في tasks-config.xml على عددها</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>ينتظر بدء التشغيل %1</translation>
     </message>
@@ -7449,6 +7445,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>%1 غير موجود؛ استخدم --secrets FILE</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>شغّل العقد الأخرى ذات هذا الدور. إن كانت تعمل فأعد تشغيل هذه العقدة</translation>
     </message>
 </context>
 <context>

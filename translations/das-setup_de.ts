@@ -4264,10 +4264,6 @@
         <translation>Der Start wartet auf %1 Server des Tasktyps %2</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>Starten Sie die anderen Knoten dieser Rolle; taskServerCount in tasks-config.xml darf nicht über ihrer Anzahl liegen</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>Der Start wartet auf %1</translation>
     </message>
@@ -7425,6 +7421,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>%1 fehlt; verwenden Sie --secrets FILE</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>Starten Sie die anderen Knoten dieser Rolle. Wenn sie laufen, starten Sie diesen neu</translation>
     </message>
 </context>
 <context>

@@ -4264,10 +4264,6 @@
         <translation>El arranque espera a %1 servidores del tipo de tarea %2</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>Arranque los demás nodos de este rol; taskServerCount en tasks-config.xml no debe superar su número</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>El arranque espera a %1</translation>
     </message>
@@ -7425,6 +7421,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>Falta %1; use --secrets FILE</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>Arranque los demás nodos de este rol. Si ya están en marcha, reinicie este</translation>
     </message>
 </context>
 <context>

@@ -4264,10 +4264,6 @@
         <translation>Le démarrage attend %1 serveurs de tâches de type %2</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>Démarrez les autres nœuds de ce rôle&#xa0;; taskServerCount dans tasks-config.xml ne doit pas dépasser leur nombre</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>Le démarrage attend %1</translation>
     </message>
@@ -7424,7 +7420,11 @@
     </message>
     <message>
         <source>%1 is missing; use --secrets FILE</source>
-        <translation>%1 est manquant ; utilisez --secrets FILE</translation>
+        <translation>%1 est manquant&#xa0;; utilisez --secrets FILE</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>Démarrez les autres nœuds de ce rôle. S&apos;ils tournent déjà, redémarrez celui-ci</translation>
     </message>
 </context>
 <context>

@@ -4263,10 +4263,6 @@
         <translation>起動がタスク種別 %2 のサーバー %1 台を待っています</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>この役割のほかのノードを起動してください。tasks-config.xml の taskServerCount はその数を超えてはなりません</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>起動が %1 を待っています</translation>
     </message>
@@ -7419,6 +7415,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>%1 がありません。--secrets FILE を使ってください</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>この役割のほかのノードを起動してください。起動済みなら、このノードを再起動してください</translation>
     </message>
 </context>
 <context>

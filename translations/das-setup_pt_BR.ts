@@ -4264,10 +4264,6 @@
         <translation>A inicialização espera por %1 servidores do tipo de tarefa %2</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>Inicie os outros nós deste papel; taskServerCount em tasks-config.xml não deve ser maior que o número deles</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>A inicialização espera por %1</translation>
     </message>
@@ -7425,6 +7421,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>Falta %1; use --secrets FILE</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>Inicie os outros nós deste papel. Se já estiverem em execução, reinicie este</translation>
     </message>
 </context>
 <context>

@@ -4264,10 +4264,6 @@
         <translation>ආරම්භය %2 කාර්ය වර්ගයේ සේවාදායක %1ක් එන තෙක් රැඳී සිටී</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>මෙම භූමිකාවේ අනෙක් නෝඩ ආරම්භ කරන්න; tasks-config.xml හි taskServerCount ඒවායේ ගණනට වඩා වැඩි නොවිය යුතුය</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>ආරම්භය %1 එන තෙක් රැඳී සිටී</translation>
     </message>
@@ -7425,6 +7421,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>%1 නැත; --secrets FILE භාවිත කරන්න</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>මෙම භූමිකාවේ අනෙක් නෝඩ ආරම්භ කරන්න. ඒවා ක්‍රියාත්මක නම්, මෙය නැවත ආරම්භ කරන්න</translation>
     </message>
 </context>
 <context>

@@ -4264,10 +4264,6 @@
         <translation>தொடக்கம் %2 வகைப் பணிக்கான %1 சேவையகங்களுக்குக் காத்திருக்கிறது</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>இந்தப் பங்கின் மற்றக் கணுக்களைத் தொடங்கவும்; tasks-config.xml-இல் taskServerCount அவற்றின் எண்ணிக்கையைவிட அதிகமாக இருக்கக் கூடாது</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>தொடக்கம் %1-க்குக் காத்திருக்கிறது</translation>
     </message>
@@ -7425,6 +7421,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>%1 இல்லை; --secrets FILE-ஐப் பயன்படுத்தவும்</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>இந்தப் பங்கின் மற்றக் கணுக்களைத் தொடங்கவும். அவை இயங்கினால், இதை மறுதொடக்கம் செய்யவும்</translation>
     </message>
 </context>
 <context>

@@ -4263,10 +4263,6 @@
         <translation>启动正在等待 %1 台任务类型为 %2 的服务器</translation>
     </message>
     <message>
-        <source>Start the other nodes of this role. Check taskServerCount in tasks-config.xml</source>
-        <translation>启动此角色的其他节点；tasks-config.xml 中的 taskServerCount 不得大于其数量</translation>
-    </message>
-    <message>
         <source>The server waits for %1</source>
         <translation>启动正在等待 %1</translation>
     </message>
@@ -7419,6 +7415,10 @@
     <message>
         <source>%1 is missing; use --secrets FILE</source>
         <translation>缺少 %1；请使用 --secrets FILE</translation>
+    </message>
+    <message>
+        <source>Start the other nodes of this role. If they run, restart this one</source>
+        <translation>请启动此角色的其他节点。如果它们已在运行，请重启此节点</translation>
     </message>
 </context>
 <context>

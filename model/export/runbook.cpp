@@ -300,7 +300,7 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
            "| `Elected this member ... as the Coordinator node` on two nodes | split brain: check "
            "domain, addresses and cluster port |\n"
            "| `Waiting for N [...] task executor nodes...` without `All task servers activated` | "
-           "the second node of this role is not running |\n"_s;
+           "start the second node of this role; if it runs, restart this one |\n"_s;
 }
 
 QString undoSection(const ProductProfile &profile, const ClusterPlan &plan)

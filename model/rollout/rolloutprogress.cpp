@@ -6,6 +6,7 @@
 #include "support/oneline.h"
 #include "support/text.h"
 #include "verify/nodelog.h"
+#include "verify/verdictchecks.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -91,6 +92,10 @@ void explainByLog(NodeProgress &node)
     if (found != facts.errors.end()) {
         node.said = found->known->translatedMeaning();
         node.remedy = found->known->translatedFix();
+    } else if (!facts.waitingTasks.isEmpty()) { // it got past the errors before that
+        const Judgement held = waitsForTaskServers(facts);
+        node.said = held.message;
+        node.remedy = held.fix;
     } else if (facts.others.count > 0) {
         node.said = facts.others.text();
     }

@@ -48,15 +48,8 @@ Judgements notStarted(const VerdictInput &c)
     if (!c.hasFacts() || !c.facts().run.isKnown() || c.facts().started.isKnown() ||
         c.facts().stopped.isKnown())
         return {};
-    if (!c.facts().waitingTasks.isEmpty()) {
-        const LogFact &waiting = c.facts().waitingTasks.first();
-        return {
-            {waiting.place,
-             Text::tr("The server waits for %1 servers of task type %2")
-                 .arg(waiting.value, c.facts().waitingTasks.firstKey()),
-             Text::tr(
-                 "Start the other nodes of this role. Check taskServerCount in tasks-config.xml")}};
-    }
+    if (!c.facts().waitingTasks.isEmpty())
+        return {waitsForTaskServers(c.facts())};
     if (c.facts().waitsFor.isKnown())
         return {{c.facts().waitsFor.place,
                  Text::tr("The server waits for %1").arg(c.facts().waitsFor.value),
@@ -301,6 +294,15 @@ constexpr Check kMemberChecks[] = {
 };
 
 } // namespace
+
+Judgement waitsForTaskServers(const LogFacts &facts)
+{
+    const LogFact &waiting = facts.waitingTasks.first();
+    return {waiting.place,
+            Text::tr("The server waits for %1 servers of task type %2")
+                .arg(waiting.value, facts.waitingTasks.firstKey()),
+            Text::tr("Start the other nodes of this role. If they run, restart this one")};
+}
 
 std::span<const Check> memberChecks()
 {

@@ -51,6 +51,9 @@ std::span<const Check> memberChecks();
 /// Spark, indexing, event processing, stores and synchronizer (facts: logs, roles).
 std::span<const Check> roleChecks();
 
+/// Of a start whose `waitingTasks` is not empty (facts: clustering, task servers).
+Judgement waitsForTaskServers(const LogFacts &facts);
+
 /// What to do where a file may differ from the plan.
 QString diffHint();
 

@@ -9,6 +9,8 @@ usage='DAS_HOME STEP...    (service, stop, apply, rollback, start)'
 signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
 # A server that says so runs on. It may even say that it is started.
 broken='Cannot start User Manager Core bundle|Error in activating analytics data service|Failed to start component \[Connector\[[^]]*\]|LifeCycleException while starting tomcat connector'
+tasks='Waiting for [0-9]+ .* task executor nodes|All task servers activated'
+repeats=0
 room=
 is_service=0
 is_stopped=0
@@ -103,8 +105,16 @@ run_line() { # LINE
     fi </dev/null
 }
 
+# Whether a restart has waited half a minute for task servers. The others run, so Hazelcast has lost their count, and only another
+# start raises it (facts: clustering, lost count).
+is_held() {
+    news | grep -E -o "$tasks" | tail -n 1 | grep -q '^Waiting' || went_on=$now
+    [ "$is_stopped" = 1 ] && [ $((now - went_on)) -gt 30 ]
+}
+
 watch_start() { # LINE
     begun=$(date +%s)
+    went_on=$begun
     was_seen=0
     while :; do
         # In this order: a server that begins in between would have a log and no process.
@@ -130,7 +140,11 @@ watch_start() { # LINE
             return 0
             ;;
         esac
-        if [ $((now - begun)) -gt "$das_timeout" ]; then
+        if [ "$repeats" -lt 5 ] && is_held; then
+            repeats=$((repeats + 1))
+            stop_server && start_server "$1"
+            return
+        elif [ $((now - begun)) -gt "$das_timeout" ]; then
             say "its log does not say \"$das_goal\" within $das_timeout s; its last lines say why"
             return 1
         fi

@@ -100,6 +100,14 @@ private slots:
                    R"("said": "/x/wso2carbon.log: there is no line", "log": [)"
                    R"("TID: [-1] [] [2026-01-01 10:00:00,000] ERROR {a.B} -  Never seen {a.B}"])")
             << u"Never seen"_s << QString();
+        QTest::newRow("held behind a harmless error")
+            << QByteArray(
+                   R"("said": "its log does not say", "log": [)"
+                   R"("TID: [-1] [] [2026-01-01 10:00:00,000] ERROR {a.B} -  [SCR] Error {a.B}",)"
+                   R"("TID: [-1] [] [2026-01-01 10:00:01,000]  INFO {a.ClusterGroupCommunicator})"
+                   R"( - Waiting for 2 [ANALYTICS_DATA_PURGING] task executor nodes..."])")
+            << u"The server waits for 2 servers of task type ANALYTICS_DATA_PURGING"_s
+            << u"restart this one"_s;
     }
     void failures_say_what_matters()
     {

@@ -231,6 +231,17 @@ class Cluster:
             host.do(f'cd /; setsid su -s /bin/sh {ACCOUNT} -c {shlex.quote("exec " + line)} >/dev/null 2>&1 </dev/null &')
         wait_for(lambda: all(host.runs() > before for host, before in zip(hosts, runs)), 120, 'all start')
 
+    def lose_count_of_task_servers(self):
+        """As Hazelcast does now and then in a rolling restart: they run, and none of their starts is counted."""
+        files = {path: path.read_bytes() for path in (host.home / 'repository/conf/etc/tasks-config.xml' for host in self.hosts[:2])}
+        self.cut_power()
+        for path, text in files.items():
+            path.write_bytes(text.replace(b'>AUTO<', b'>STANDALONE<'))
+        self.start_units()
+        self.expect_running(1, 2)
+        for path, text in files.items():
+            path.write_bytes(text)
+
     def servers(self):
         return {host.name: host.server() for host in self.hosts if host.server()}
 

@@ -89,9 +89,19 @@ def power_cut():
     cluster.expect_running(1, 2)
 
 
+def lost_count():
+    """The first node that restarts waits for a task server that is there."""
+    cluster.lose_count_of_task_servers()
+    cluster.change_account('das4', 'fourth')
+    with cluster.watched() as seen:
+        cluster.deploy()
+    expect('it starts once more, and the other one runs meanwhile', seen.is_one_by_one('node2', 'node2', 'node1'), seen)
+    cluster.expect_running(1, 2)
+
+
 def way_back():
     """One deployment after the other, until there is nothing left of them but folders that were set aside."""
-    for _ in range(7):
+    for _ in range(8):
         if cluster.servers():
             cluster.deploy('--back', '--yes')
     expect('no server runs', not cluster.servers(), cluster.servers())
@@ -173,8 +183,8 @@ def first_hour():
 
 
 STEPS = (first_deployment, synchronized_artifact, nothing_to_do, changed_value, lost_connection, added_node,
-         server_that_does_not_come_up, removed_node, power_cut, way_back, cluster_of_others, new_password_for_others,
-         previous_password_for_others, nodes_like_their_peer, first_hour)
+         server_that_does_not_come_up, removed_node, power_cut, lost_count, way_back, cluster_of_others,
+         new_password_for_others, previous_password_for_others, nodes_like_their_peer, first_hour)
 APART = (synchronized_artifact, first_hour)  # on hosts of their own, when they are named
 try:
     for step in [step for step in STEPS if step.__name__ in sys.argv[5:]] or [step for step in STEPS if step not in APART]:
