@@ -42,6 +42,7 @@ int ProbeRun::remainingMs() const
 
 bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
 {
+    constexpr int kSliceMs = 50; // then it asks whether to go on
     while (const int remaining = remainingMs()) {
         if (waitFor(std::min(kSliceMs, remaining)))
             return true;

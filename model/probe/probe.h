@@ -19,9 +19,6 @@ enum class ProbeStatus : quint8 { Passed, Warned, Failed, Skipped };
 /// "passed", "warned", "failed" or "skipped".
 QString probeStatusName(ProbeStatus status);
 
-/// How long a probe waits at most before it asks whether to go on.
-inline constexpr int kSliceMs = 50;
-
 /// The name of the probe of the databases, whatever their servers are.
 inline constexpr QLatin1StringView kDatabaseProbe{"databases"};
 

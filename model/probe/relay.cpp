@@ -1,7 +1,5 @@
 #include "probe/relay.h"
 
-#include "probe/probe.h"
-
 #include <QEventLoop>
 #include <QNetworkProxy>
 #include <QSemaphore>
@@ -18,18 +16,23 @@ constexpr qint64 kMaxWaiting = 64 * 1024;
 
 } // namespace
 
-Relay::Relay(Lead lead, std::function<bool()> isTimeUp)
-    : m_lead(std::move(lead)),
-      m_isTimeUp(std::move(isTimeUp))
+Relay::Relay(Lead lead)
 {
     QSemaphore listening;
-    m_thread.reset(QThread::create([this, &listening] {
+    m_thread.reset(QThread::create([this, &listening, lead = std::move(lead)] {
         QTcpServer server;
         server.setProxy(QNetworkProxy::NoProxy);
         server.listen(QHostAddress::LocalHost);
+        QObject::connect(&server, &QTcpServer::newConnection, &server, [&lead, &server] {
+            while (QTcpSocket *client = server.nextPendingConnection()) {
+                prepareForJoin(*client);
+                lead(client);
+            }
+        });
+        m_server = &server;
         m_port = server.serverPort();
         listening.release();
-        run(server);
+        QEventLoop().exec();
     }));
     m_thread->start();
     listening.acquire();
@@ -41,22 +44,11 @@ Relay::~Relay()
     m_thread->wait();
 }
 
-void Relay::run(QTcpServer &server)
+void Relay::close(std::chrono::milliseconds after)
 {
-    QEventLoop loop;
-    QTimer slices;
-    QObject::connect(&slices, &QTimer::timeout, &loop, [this, &loop] {
-        if (m_isTimeUp())
-            loop.quit();
+    QMetaObject::invokeMethod(m_server, [this, after] {
+        QTimer::singleShot(after, m_server, [this] { m_thread->quit(); });
     });
-    QObject::connect(&server, &QTcpServer::newConnection, &loop, [this, &server] {
-        while (QTcpSocket *client = server.nextPendingConnection()) {
-            prepareForJoin(*client);
-            m_lead(client);
-        }
-    });
-    slices.start(kSliceMs);
-    loop.exec();
 }
 
 void prepareForJoin(QTcpSocket &socket)

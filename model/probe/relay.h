@@ -3,6 +3,7 @@
 #include <QByteArray>
 #include <QThread>
 
+#include <chrono>
 #include <functional>
 #include <memory>
 
@@ -12,25 +13,24 @@ class QTcpSocket;
 namespace das {
 
 /// A port of this machine that leads to a server, for clients of libraries: so the address is the
-/// one that the plan gives the name, and every connection ends when the time is up.
+/// one that the plan gives the name, and their connections can be ended.
 class Relay {
 public:
     /// Makes the way from a client to the server, which ends with the client.
     using Lead = std::function<void(QTcpSocket *client)>;
 
-    /// Both are called in another thread.
-    Relay(Lead lead, std::function<bool()> isTimeUp);
+    /// `lead` is called in another thread.
+    explicit Relay(Lead lead);
     ~Relay();
     Q_DISABLE_COPY_MOVE(Relay)
 
     /// The port of 127.0.0.1 on which it listens.
     int port() const { return m_port; }
+    /// Ends all connections; any thread may call it, once.
+    void close(std::chrono::milliseconds after);
 
 private:
-    void run(QTcpServer &server);
-
-    Lead m_lead;
-    std::function<bool()> m_isTimeUp;
+    QTcpServer *m_server = nullptr; ///< lives in the thread
     int m_port = 0;
     std::unique_ptr<QThread> m_thread;
 };

@@ -10,16 +10,12 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <atomic>
-#include <condition_variable>
 #include <mutex>
-#include <thread>
 
 namespace das {
 
 namespace {
 
-/// How often a wait looks whether the run was cancelled.
 /// More than this is no answer to any of our questions.
 constexpr qsizetype kMaxAnswerLength = 8 * 1024 * 1024;
 constexpr unsigned long kMaxPacketLength = 1024 * 1024;
@@ -34,59 +30,6 @@ void initialiseLibrary()
 }
 
 } // namespace
-
-/// Shuts a socket down as soon as its run is over, from a thread of its own: for calls of the
-/// library that block, as in a TLS handshake. Asks the run in that thread whether it was cancelled.
-class SocketWatch {
-public:
-    SocketWatch(const ProbeRun &run, int handle);
-    ~SocketWatch();
-    Q_DISABLE_COPY_MOVE(SocketWatch)
-
-    bool hasShutDown() const { return m_hasShutDown; }
-
-private:
-    void watch();
-
-    const ProbeRun &m_run;
-    int m_handle = -1; ///< a second one, which stays ours when the library closes the first
-    std::atomic<bool> m_hasShutDown = false;
-    bool m_isOver = false;
-    std::mutex m_mutex;
-    std::condition_variable m_over;
-    std::thread m_thread;
-};
-
-SocketWatch::SocketWatch(const ProbeRun &run, int handle)
-    : m_run(run),
-      m_handle(::fcntl(handle, F_DUPFD_CLOEXEC, 0)),
-      m_thread([this] { watch(); })
-{
-}
-
-SocketWatch::~SocketWatch()
-{
-    {
-        const std::lock_guard lock(m_mutex);
-        m_isOver = true;
-    }
-    m_over.notify_one();
-    m_thread.join();
-    if (m_handle >= 0)
-        ::close(m_handle);
-}
-
-void SocketWatch::watch()
-{
-    std::unique_lock lock(m_mutex);
-    const auto waitFor = [this, &lock](int ms) {
-        return m_over.wait_for(lock, std::chrono::milliseconds(ms), [this] { return m_isOver; });
-    };
-    if (m_run.waitUntil(waitFor) || m_isOver)
-        return;
-    m_hasShutDown = true;
-    ::shutdown(m_handle, SHUT_RDWR);
-}
 
 MySqlSession::MySqlSession(const ProbeRun &run) : m_run(run)
 {
@@ -104,6 +47,9 @@ MySqlSession::MySqlSession(const ProbeRun &run) : m_run(run)
 MySqlSession::~MySqlSession()
 {
     mysql_close(m_mysql);
+    m_watchdog.reset();
+    if (m_watched >= 0)
+        ::close(m_watched);
 }
 
 int MySqlSession::waitFor(int events)
@@ -114,10 +60,15 @@ int MySqlSession::waitFor(int events)
     pollfd waiting{handle, short((reads ? POLLIN : 0) | (writes ? POLLOUT : 0)), 0};
     if (m_run.waitUntil([&waiting](int ms) { return ::poll(&waiting, 1, ms) > 0; }))
         return events & ~MYSQL_WAIT_TIMEOUT;
-    // The library's call has to come to its end; this is what ends it at once.
+    interrupt(handle);
+    return MYSQL_WAIT_TIMEOUT;
+}
+
+/// The library's call has to come to its end; this is what ends it at once.
+void MySqlSession::interrupt(int handle)
+{
     m_isTimeUp = true;
     ::shutdown(handle, SHUT_RDWR);
-    return MYSQL_WAIT_TIMEOUT;
 }
 
 /// Waits for the greeting, and leaves it to the library. That would sign in on an open line where
@@ -150,8 +101,10 @@ bool MySqlSession::open(const MySqlAccount &account)
         mysql_real_connect_start(&connected, m_mysql, address.constData(), user.constData(),
                                  password.constData(), nullptr, unsigned(account.port), nullptr, 0);
     // Within TLS the library's calls block after all.
-    if (events != 0 && account.withTls)
-        m_watch = std::make_unique<SocketWatch>(m_run, int(mysql_get_socket(m_mysql)));
+    if (events != 0 && account.withTls) {
+        m_watched = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
+        m_watchdog.emplace(m_run, [this] { interrupt(m_watched); });
+    }
     bool isGreeted = !account.withTls;
     while (events != 0) {
         const int happened = waitFor(events);
@@ -211,7 +164,7 @@ QString MySqlSession::literal(const QString &text) const
 
 bool MySqlSession::isTimeUp() const
 {
-    return m_isTimeUp || (m_watch != nullptr && m_watch->hasShutDown());
+    return m_isTimeUp;
 }
 
 unsigned MySqlSession::errorCode() const

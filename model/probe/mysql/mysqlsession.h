@@ -1,19 +1,17 @@
 #pragma once
 
-#include "probe/probe.h"
+#include "probe/watchdog.h"
 
 #include <QList>
 #include <QString>
 #include <QStringList>
 
-#include <memory>
+#include <atomic>
 #include <optional>
 
 struct st_mysql;
 
 namespace das {
-
-class SocketWatch;
 
 /// Where and as whom to sign in.
 struct MySqlAccount {
@@ -50,13 +48,15 @@ public:
 
 private:
     int waitFor(int events);
+    void interrupt(int handle);
     bool hasLostTls();
 
     const ProbeRun &m_run;
     st_mysql *m_mysql = nullptr;
-    bool m_isTimeUp = false;
+    std::atomic<bool> m_isTimeUp = false;
     bool m_hasLostTls = false; ///< the server offered it at first
-    std::unique_ptr<SocketWatch> m_watch;
+    int m_watched = -1; ///< the socket once more: it stays ours when the library closes its own
+    std::optional<Watchdog> m_watchdog;
 };
 
 } // namespace das

@@ -156,8 +156,7 @@ QByteArray PostgresGuard::passRequest(const QByteArray &answer)
 std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port)
 {
     return std::make_unique<Relay>(
-        [handshake, port](QTcpSocket *client) { new GuardedConnection(client, handshake, port); },
-        [] { return false; }); // who asks through it has an end of its own
+        [handshake, port](QTcpSocket *client) { new GuardedConnection(client, handshake, port); });
 }
 
 } // namespace das

@@ -49,10 +49,10 @@ void lead(QTcpSocket *client, const QString &address, int port)
 
 } // namespace
 
-std::unique_ptr<Relay> svnRelay(const QString &address, int port, std::function<bool()> isTimeUp)
+std::unique_ptr<Relay> svnRelay(const QString &address, int port)
 {
     return std::make_unique<Relay>(
-        [address, port](QTcpSocket *client) { lead(client, address, port); }, std::move(isTimeUp));
+        [address, port](QTcpSocket *client) { lead(client, address, port); });
 }
 
 } // namespace das

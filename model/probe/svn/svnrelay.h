@@ -7,8 +7,7 @@
 namespace das {
 
 /// An HTTP proxy that leads to one server only. libsvn's HTTP client goes through it: the request
-/// still names the host, which certificates and virtual hosts need. `isTimeUp` is called in another
-/// thread.
-std::unique_ptr<Relay> svnRelay(const QString &address, int port, std::function<bool()> isTimeUp);
+/// still names the host, which certificates and virtual hosts need.
+std::unique_ptr<Relay> svnRelay(const QString &address, int port);
 
 } // namespace das

@@ -3,8 +3,7 @@
 #include "probe/svn/svnauth.h"
 #include "probe/svn/svnrelay.h"
 #include "probe/svn/svntunnel.h"
-
-#include <QDeadlineTimer>
+#include "probe/watchdog.h"
 
 #include <apr_general.h>
 #include <svn_config.h>
@@ -106,7 +105,6 @@ struct SvnSession::Private {
     Q_DISABLE_COPY_MOVE(Private)
 
     bool isTimeUp() const;
-    bool isConnectionUp();
     bool keep(svn_error_t *error);
     apr_hash_t *configuration();
     svn_ra_callbacks2_t *callbacks();
@@ -121,14 +119,13 @@ struct SvnSession::Private {
     SvnTunnel tunnel;
     SvnSignIn signIn;
     std::atomic<Phase> phase = Phase::Reading;
-    /// What is left for aborting once the time is up.
-    QDeadlineTimer grace{QDeadlineTimer::Forever};
     apr_pool_t *pool = nullptr; ///< of the session; its end closes the connections
     svn_ra_session_t *session = nullptr;
     SvnFailure failure = SvnFailure::None;
     QString reason;
     SvnCertificate certificate;
-    std::unique_ptr<Relay> relay; ///< last: its thread looks at what stands above
+    std::unique_ptr<Relay> relay;
+    std::optional<Watchdog> watchdog; ///< last: its thread looks at what stands above
 };
 
 /// Whether libsvn is to give up.
@@ -143,18 +140,6 @@ bool SvnSession::Private::isTimeUp() const
         break;
     }
     return false;
-}
-
-/// Whether its connections are to end; called in the thread of the relay only.
-bool SvnSession::Private::isConnectionUp()
-{
-    if (run.remainingMs() > 0)
-        return false;
-    if (phase == Phase::Reading)
-        return true;
-    if (grace.isForever())
-        grace.setRemainingTime(kAbortMs);
-    return grace.hasExpired();
 }
 
 /// Whether all is well; if not, keeps why. Takes the error.
@@ -283,9 +268,13 @@ bool SvnSession::open(const QString &address, bool hidesPassword)
 {
     d->hidesPassword = hidesPassword;
     const bool isHttp = d->target.scheme != "svn"_L1;
-    if (isHttp)
-        d->relay = svnRelay(address, d->target.port,
-                            [session = d.get()] { return session->isConnectionUp(); });
+    if (isHttp) {
+        d->relay = svnRelay(address, d->target.port);
+        d->watchdog.emplace(d->run, [session = d.get()] {
+            const bool mayAbort = session->phase != Private::Phase::Reading;
+            session->relay->close(std::chrono::milliseconds(mayAbort ? kAbortMs : 0));
+        });
+    }
     const QString below = d->folder.isEmpty() ? QString() : u'/' + d->folder;
     const QByteArray url = ((isHttp ? d->target.url : d->tunnel.url()) + below).toUtf8();
     const char *canonical = nullptr;
