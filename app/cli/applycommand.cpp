@@ -58,7 +58,7 @@ Result<QList<HomeChanges>> changesOf(const QList<NodeStart> &starts, const Clust
     QList<HomeChanges> homes;
     const auto newTask = [&]() -> NodeTask {
         return [&](int index, const NodeChanges &node,
-                   const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             return [&homes, &context, notes = node.notes,
                     home = HomeChanges(node.nodeId, starts[index].path, node.files)] {
                 for (const QString &note : notes)

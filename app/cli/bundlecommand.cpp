@@ -64,9 +64,7 @@ void runBundle(const CommandArguments &arguments, CommandContext &context)
             return context.stop(ExitFailure, fetched.error());
     }
     warnOfPacks(*loaded, *packs, context);
-    const auto shouldContinue = [&](int /*done*/, int /*total*/, const QString & /*nodeId*/) {
-        return !interruption.isAsked();
-    };
+    const auto shouldContinue = [&](int /*done*/) { return !interruption.isAsked(); };
     const Result<WrittenExport> written =
         writeBundles(loaded->work(*secrets), arguments.text(u"--out"_s), shouldContinue,
                      isFull ? BundleKind::WholePack : BundleKind::ChangedFiles);

@@ -136,7 +136,7 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     const auto newTask = [&show]() -> NodeTask {
         return [&show, compared = std::make_shared<NodeDiffs>()](
                    int /*index*/, const NodeChanges &node,
-                   const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
                 diffs.append(compared->of(node.nodeId, file));

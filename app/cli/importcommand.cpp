@@ -74,9 +74,9 @@ std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const
                                              CommandContext &context)
 {
     RemoteImport remote(addresses, arguments.text(u"--settings"_s));
-    const auto always = [] { return true; };
-    Result<> ran = remote.run(always);
-    for (; ran && remote.question() != RemoteImport::Question::None; ran = remote.run(always)) {
+    const auto never = [] { return false; };
+    Result<> ran = remote.run(never);
+    for (; ran && remote.question() != RemoteImport::Question::None; ran = remote.run(never)) {
         if (!isAnswered(remote, arguments, context))
             remote.decline();
     }

@@ -56,9 +56,9 @@ QString lineOf(const NodeProgress &node)
 }
 
 /// Says on err what is new since it was asked last.
-class Progress {
+class ProgressPrinter {
 public:
-    explicit Progress(const CommandContext &context) : m_context(context) {}
+    explicit ProgressPrinter(const CommandContext &context) : m_context(context) {}
 
     /// False once Ctrl-C was pressed.
     bool tell(const QList<NodeProgress> &nodes)
@@ -215,7 +215,7 @@ void runRollout(const CommandArguments &arguments, CommandContext &context)
         access.pause = RolloutPause::None;
         access.takesOver = true;
     }
-    Progress progress(context);
+    ProgressPrinter progress(context);
     const ClusterWork work = loaded->work(secrets);
     const auto run = [&] {
         return rollout(

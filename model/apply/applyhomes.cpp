@@ -112,7 +112,7 @@ HomeChanges::HomeChanges(QString node, QString folder, const QList<FileChange> &
 }
 
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
-                                        const ApplyProgress &progress)
+                                        const Progress &progress)
 {
     const Result<QList<HomeChanges>> changed = homesToWrite(homes);
     if (!changed)
@@ -123,7 +123,7 @@ Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const Q
     const AsOwner owner(paths);
     const auto saveFiles = [&](BackupSet &set, qsizetype index) -> Result<> {
         const HomeChanges &home = changed->at(index);
-        if (progress && !progress(int(index), int(changed->size()), home.nodeId))
+        if (progress && !progress(int(index)))
             return fail(Text::tr("stopped; nothing was changed"));
         for (const PendingFile &file : home.files) {
             if (const Result<> saved = saveFile(set, file); !saved)

@@ -2,12 +2,11 @@
 
 #include "apply/backupset.h"
 #include "change/nodechanges.h"
+#include "support/longwork.h"
 #include "support/result.h"
 
 #include <QList>
 #include <QString>
-
-#include <functional>
 
 namespace das {
 
@@ -37,9 +36,6 @@ struct AppliedHome {
     QString backup;    ///< the folder of what was there before
 };
 
-/// Told before each home is prepared; returning false stops the work, which leaves nothing.
-using ApplyProgress = std::function<bool(int done, int total, const QString &nodeId)>;
-
 /// Writes into all homes, or into none. Refuses, touching nothing, a home that is not there, that
 /// an interrupted run left half written, or that another run is writing; two nodes with one home;
 /// and a file that is no longer as its FileChange saw it. Every file is staged beside its place
@@ -50,6 +46,6 @@ using ApplyProgress = std::function<bool(int done, int total, const QString &nod
 /// Owner, group, mode and access lists stay; a file that is a symbolic link is written where it
 /// leads. A hard link is cut: the other name may belong to another node's home.
 Result<QList<AppliedHome>> applyToHomes(const QList<HomeChanges> &homes, const QByteArray &planJson,
-                                        const ApplyProgress &progress = {});
+                                        const Progress &progress = {});
 
 } // namespace das

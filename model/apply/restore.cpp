@@ -157,7 +157,7 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 }
 
 Result<QStringList> restoreBackup(const QString &name, const QStringList &homes,
-                                  const std::function<bool(int done)> &progress)
+                                  const Progress &progress)
 {
     const AsOwner owner(homes);
     QStringList changed;

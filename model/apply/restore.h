@@ -2,10 +2,9 @@
 
 #include "apply/backupset.h"
 #include "change/nodechanges.h"
+#include "support/longwork.h"
 
 #include <QDateTime>
-
-#include <functional>
 
 namespace das {
 
@@ -40,9 +39,8 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
 
 /// Makes the homes what they were at that time, all of them or none, with modes, owners and times.
 /// This is a write of its own, so one can go back behind it too. Edited files go into its backup.
-/// `progress` is told before each home; false stops it, which leaves nothing. Returns the homes
-/// that were changed.
+/// Returns the homes that were changed.
 Result<QStringList> restoreBackup(const QString &name, const QStringList &homes,
-                                  const std::function<bool(int done)> &progress = {});
+                                  const Progress &progress = {});
 
 } // namespace das

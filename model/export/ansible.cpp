@@ -113,7 +113,7 @@ public:
         return {};
     }
 
-    Result<> stageBundles(ClusterWork work, const BundleProgress &progress)
+    Result<> stageBundles(ClusterWork work, const Progress &progress)
     {
         // What nodes have of their own keeps the further passwords that nobody gave.
         ClusterWork keeping = work;
@@ -129,7 +129,7 @@ public:
         const QStringList hosts = ansibleHosts(m_plan);
         for (qsizetype i = 0; i < hosts.size() && m_stage.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
-            if (progress && !progress(int(i), int(hosts.size()), node.id))
+            if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
             Result<NodeChanges> changes =
                 (node.snapshot.isEmpty() && node.like.isEmpty() ? ofPack : ofNodes).of(starts[i]);
@@ -256,7 +256,7 @@ Result<> writePlaybooks(const ClusterWork &work, const QString &folder)
 }
 
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
-                                   const BundleProgress &progress)
+                                   const Progress &progress)
 {
     if (const Result<> fits = checkRollout(work.plan); !fits)
         return tl::unexpected(fits.error());

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/bundle.h"
+#include "support/longwork.h"
 
 namespace das {
 
@@ -13,7 +14,7 @@ Result<> checkRollout(const ClusterPlan &plan);
 /// which the playbook fills in on each host from the vault file. As with writeBundles(), a failure
 /// or a stop leaves nothing behind. The settings and the vault of an earlier export are kept.
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
-                                   const BundleProgress &progress = {});
+                                   const Progress &progress = {});
 
 /// The same without cluster/, and with bundles that change nothing: it reads no pack.
 Result<> writePlaybooks(const ClusterWork &work, const QString &folder);

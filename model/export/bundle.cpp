@@ -73,14 +73,14 @@ public:
     }
 
     Result<> write(const NodePlan &node, const NodeChanges &changes, const QString &path,
-                   const ContinueCheck &shouldContinue)
+                   const CancelCheck &isCancelled)
     {
         const std::optional<QString> top = m_pack ? std::optional(m_pack->topFolder) : std::nullopt;
         Result<Zip> zip = zipOf(m_bundles.of(node, changes, top), m_last);
         if (!zip)
             return tl::unexpected(zip.error());
         m_last = std::move(*zip);
-        return m_pack ? writeWholePack(*m_pack, m_last, path, shouldContinue)
+        return m_pack ? writeWholePack(*m_pack, m_last, path, isCancelled)
                       : writeFile(path, m_last.bytes, kPrivateFile);
     }
 
@@ -112,7 +112,7 @@ struct Remaining {
 } // namespace
 
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
-                                   const BundleProgress &progress, BundleKind kind)
+                                   const Progress &progress, BundleKind kind)
 {
     std::optional<WholePack> pack;
     if (kind == BundleKind::WholePack) {
@@ -142,22 +142,19 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     std::future<Result<>> sound;
     if (pack)
         sound = std::async(std::launch::async, [&] {
-            return checkEntries(*pack, [&isStopped] { return !isStopped; });
+            return checkEntries(*pack, [&isStopped] { return isStopped.load(); });
         });
     Remaining remaining;
     const auto newTask = [&]() -> NodeTask {
         return [&, writer = std::make_shared<BundleWriter>(work, pack)](
                    int index, const NodeChanges &changes,
-                   const ContinueCheck &shouldContinue) -> Result<JobEnd> {
-            return writer->write(nodes[index], changes, paths->at(index), shouldContinue).map([&] {
+                   const CancelCheck &isCancelled) -> Result<JobEnd> {
+            return writer->write(nodes[index], changes, paths->at(index), isCancelled).map([&] {
                 return JobEnd([&remaining, changes] { remaining.add(changes); });
             });
         };
     };
-    const auto begin = [&](int index) {
-        return !progress || progress(index, static_cast<int>(nodes.size()), nodes[index].id);
-    };
-    const Result<> done = forEachNode(work, startsOfBundles(work), newTask, begin);
+    const Result<> done = forEachNode(work, startsOfBundles(work), newTask, progress);
     isStopped = !done;
     const Result<> whole = sound.valid() ? sound.get() : Result<>();
     if (!done)

@@ -5,6 +5,7 @@
 #include "export/filesums.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
+#include "support/longwork.h"
 #include "support/result.h"
 #include "work/clusterwork.h"
 
@@ -12,7 +13,6 @@
 #include <QList>
 #include <QString>
 
-#include <functional>
 #include <optional>
 
 namespace das {
@@ -54,10 +54,6 @@ QList<BundleFile> nodeBundle(const ProductProfile &profile, const ClusterPlan &p
 QList<BundleFile> clusterFolder(const ProductProfile &profile, const ClusterPlan &plan,
                                 const QList<NodeChanges> &changes);
 
-/// Told before each bundle, and of the latest again while long ones are written; returning false
-/// stops the work. Threads take turns to call it.
-using BundleProgress = std::function<bool(int done, int total, const QString &nodeId)>;
-
 /// What an export wrote.
 struct WrittenExport {
     QStringList paths;
@@ -71,7 +67,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// packs need the zip of the source. Everything is
 /// written into a hidden folder beside its place first, so that a failure or a stop leaves nothing.
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
-                                   const BundleProgress &progress = {},
+                                   const Progress &progress = {},
                                    BundleKind kind = BundleKind::ChangedFiles);
 
 } // namespace das

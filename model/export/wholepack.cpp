@@ -66,7 +66,7 @@ Result<> checkUnchanged(const WholePack &pack, const QHash<QString, QByteArray> 
     return {};
 }
 
-Result<> checkEntries(const WholePack &pack, const ContinueCheck &shouldContinue)
+Result<> checkEntries(const WholePack &pack, const CancelCheck &isCancelled)
 {
     const QDir cache(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
                      u"/das-setup"_s);
@@ -74,19 +74,19 @@ Result<> checkEntries(const WholePack &pack, const ContinueCheck &shouldContinue
     const QByteArray stamp = stampOf(pack.zip);
     if (!stamp.isEmpty() && readRegularFile(known) == stamp)
         return {};
-    Result<> checked = archives().and_then(
-        [&](const Archives *all) { return all->check(pack.zip, shouldContinue); });
-    if (checked && shouldContinue() &&
+    Result<> checked =
+        archives().and_then([&](const Archives *all) { return all->check(pack.zip, isCancelled); });
+    if (checked && !isCancelled() &&
         cache.mkpath(u"."_s)) // without it, the pack is only checked again
         static_cast<void>(writeFile(known, stamp, kPublicFile));
     return checked;
 }
 
 Result<> writeWholePack(const WholePack &pack, const Zip &bundle, const QString &path,
-                        const ContinueCheck &shouldContinue)
+                        const CancelCheck &isCancelled)
 {
     return archives().and_then(
-        [&](const Archives *all) { return all->copy(pack.zip, bundle, path, shouldContinue); });
+        [&](const Archives *all) { return all->copy(pack.zip, bundle, path, isCancelled); });
 }
 
 } // namespace das

@@ -1,10 +1,9 @@
 #pragma once
 
 #include "pack/packsource.h"
+#include "support/longwork.h"
 
 #include <QtPlugin>
-
-#include <functional>
 
 namespace das {
 
@@ -26,11 +25,10 @@ public:
     /// zipBytes()
     virtual Result<QByteArray> zipOf(const QList<BundleFile> &files, const Zip &last) const = 0;
     /// checkZip()
-    virtual Result<> check(const QString &zip,
-                           const std::function<bool()> &shouldContinue) const = 0;
+    virtual Result<> check(const QString &zip, const CancelCheck &isCancelled) const = 0;
     /// copyZip()
     virtual Result<> copy(const QString &zip, const Zip &bundle, const QString &path,
-                          const std::function<bool()> &shouldContinue) const = 0;
+                          const CancelCheck &isCancelled) const = 0;
 };
 
 /// The plugin of the program, which is loaded by the first call and stays. An error names the file

@@ -2,6 +2,7 @@
 
 #include "plan/databaseservers.h"
 #include "support/fileio.h"
+#include "support/process.h"
 #include "support/sha256.h"
 #include "support/text.h"
 
@@ -24,7 +25,7 @@ Result<QByteArray> verifiedBytes(const JarSource &jar, const QString &path)
     return bytes;
 }
 
-Result<QByteArray> fromMaven(const JarSource &jar, const std::function<bool()> &isCancelled)
+Result<QByteArray> fromMaven(const JarSource &jar, const CancelCheck &isCancelled)
 {
     const QString program = QStandardPaths::findExecutable(u"mvn"_s);
     if (program.isEmpty())
@@ -37,11 +38,7 @@ Result<QByteArray> fromMaven(const JarSource &jar, const std::function<bool()> &
     maven.setProcessChannelMode(QProcess::MergedChannels);
     maven.start(program, {u"-B"_s, u"-q"_s, u"dependency:copy"_s, u"-Dartifact="_s + jar.artifact,
                           u"-DoutputDirectory="_s + folder.path()});
-    constexpr int kPollMs = 100;
-    while (!maven.waitForFinished(kPollMs) && maven.state() != QProcess::NotRunning) {
-        if (isCancelled())
-            maven.kill();
-    }
+    waitForEnd(maven, isCancelled);
     if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
         return verifiedBytes(jar, folder.filePath(jar.name));
     return fail(Text::tr("Maven failed. To see why, run: %1")
@@ -86,7 +83,7 @@ JarSource withoutMaven(const JarSource &jar)
     return jar.page.isEmpty() ? kSvnKit : jar;
 }
 
-Result<QString> downloadJar(const JarSource &jar, const std::function<bool()> &isCancelled)
+Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled)
 {
     QString path = jarFolder() + u'/' + jar.name;
     if (verifiedBytes(jar, path))

@@ -2,8 +2,7 @@
 
 #include "pack/packsurvey.h"
 #include "plan/clusterplan.h"
-
-#include <functional>
+#include "support/longwork.h"
 
 namespace das {
 
@@ -12,7 +11,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs);
 
 /// The path of the jar in jarFolder(). Unless it is there, Maven downloads it, with the user's
 /// mirrors and proxies. Fails if its SHA-256 differs, and soon after `isCancelled` says true.
-Result<QString> downloadJar(const JarSource &jar, const std::function<bool()> &isCancelled);
+Result<QString> downloadJar(const JarSource &jar, const CancelCheck &isCancelled);
 
 /// What people download instead, from its page: the same jar, or WSO2's bundle for a part of
 /// SVNKit.

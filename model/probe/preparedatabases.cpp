@@ -50,8 +50,7 @@ QList<ClusterPlan> administeredServers(const ClusterPlan &plan, const Services &
     return servers;
 }
 
-Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
-                                           const std::function<bool()> &isCancelled)
+Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const CancelCheck &isCancelled)
 {
     const Result<const Services *> &plugin = services();
     if (!plugin)
@@ -73,7 +72,7 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
 
 RolloutPreparation databasePreparation(const ClusterWork &work)
 {
-    return [work](const std::function<bool()> &isCancelled) -> Result<QString> {
+    return [work](const CancelCheck &isCancelled) -> Result<QString> {
         const Result<PreparedDatabases> done = prepareDatabases(work, isCancelled);
         if (!done)
             return tl::unexpected(done.error());

@@ -2,6 +2,7 @@
 
 #include "probe/services.h"
 #include "rollout/rollout.h"
+#include "support/longwork.h"
 
 namespace das {
 
@@ -19,7 +20,7 @@ QList<ClusterPlan> administeredServers(const ClusterPlan &plan, const Services &
 /// have no tables: all that the servers want before their first start. What has tables is left
 /// alone, and so are administeredServers().
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
-                                           const std::function<bool()> &isCancelled = {});
+                                           const CancelCheck &isCancelled = {});
 
 /// The same as a step of rollout(), which ends there if there are administeredServers().
 RolloutPreparation databasePreparation(const ClusterWork &work);

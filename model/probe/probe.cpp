@@ -24,7 +24,7 @@ QString probeStatusName(ProbeStatus status)
 }
 
 ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
-                   std::function<bool()> isCancelled)
+                   CancelCheck isCancelled)
     : m_task(std::move(task)),
       m_budget(budget),
       m_sink(std::move(sink)),

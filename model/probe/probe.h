@@ -3,6 +3,7 @@
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
+#include "support/longwork.h"
 
 #include <QElapsedTimer>
 #include <QJsonObject>
@@ -77,7 +78,7 @@ public:
     using Sink = std::function<void(const ProbeReport &)>;
 
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
-             std::function<bool()> isCancelled = {});
+             CancelCheck isCancelled = {});
 
     std::chrono::milliseconds budget() const { return m_budget; }
     /// What is left of the budget in milliseconds; 0 once it is used up or the run was cancelled.
@@ -102,7 +103,7 @@ private:
     ProbeTask m_task;
     std::chrono::milliseconds m_budget;
     Sink m_sink;
-    std::function<bool()> m_isCancelled;
+    CancelCheck m_isCancelled;
     QElapsedTimer m_clock;
     qint64 m_lastReportMs = 0;
     QStringList m_reported;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "probe/probe.h"
+#include "support/longwork.h"
 #include "support/result.h"
 
 #include <QtPlugin>
@@ -27,10 +28,10 @@ public:
     /// createMissingDatabases()
     virtual Result<QStringList> createDatabases(const ProbeInput &input,
                                                 std::chrono::milliseconds budget,
-                                                const std::function<bool()> &isCancelled) const = 0;
+                                                const CancelCheck &isCancelled) const = 0;
     /// createMissingTables()
     virtual Result<QStringList> createTables(const ProbeInput &input, const TableScripts &scripts,
-                                             const std::function<bool()> &isCancelled) const = 0;
+                                             const CancelCheck &isCancelled) const = 0;
 };
 
 /// The plugin of the program, which is loaded by the first call and stays. An error names the file

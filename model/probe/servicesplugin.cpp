@@ -23,12 +23,12 @@ public:
         return clientOf(type).create != nullptr;
     }
     Result<QStringList> createDatabases(const ProbeInput &input, std::chrono::milliseconds budget,
-                                        const std::function<bool()> &isCancelled) const override
+                                        const CancelCheck &isCancelled) const override
     {
         return createMissingDatabases(input, budget, isCancelled);
     }
     Result<QStringList> createTables(const ProbeInput &input, const TableScripts &scripts,
-                                     const std::function<bool()> &isCancelled) const override
+                                     const CancelCheck &isCancelled) const override
     {
         return createMissingTables(input, scripts, isCancelled);
     }

@@ -31,22 +31,22 @@ struct SshHost {
 
 /// Empty where it fails.
 QByteArray outputOf(const QString &program, const QStringList &arguments,
-                    const std::function<bool()> &shouldContinue)
+                    const CancelCheck &isCancelled)
 {
     QProcess process;
     process.start(program, arguments, QIODevice::ReadOnly);
-    waitForEnd(process, shouldContinue);
+    waitForEnd(process, isCancelled);
     return process.exitStatus() == QProcess::NormalExit ? process.readAllStandardOutput()
                                                         : QByteArray();
 }
 
 /// std::nullopt where SSH asks nobody about keys, or reaches the host on a way that only it knows.
 std::optional<SshHost> sshHostOf(const NodePlan &node, const QStringList &arguments,
-                                 const std::function<bool()> &shouldContinue)
+                                 const CancelCheck &isCancelled)
 {
     QHash<QString, QString> settings;
     const QByteArray said =
-        outputOf(u"ssh"_s, QStringList{u"-G"_s} + arguments + QStringList{node.ip}, shouldContinue);
+        outputOf(u"ssh"_s, QStringList{u"-G"_s} + arguments + QStringList{node.ip}, isCancelled);
     for (const QString &line : QString::fromUtf8(said).split(u'\n', Qt::SkipEmptyParts)) {
         if (const QString key = line.section(u' ', 0, 0); !settings.contains(key))
             settings.insert(key, line.section(u' ', 1));
@@ -68,11 +68,11 @@ std::optional<SshHost> sshHostOf(const NodePlan &node, const QStringList &argume
     return host;
 }
 
-bool isKnownToSsh(const SshHost &host, const std::function<bool()> &shouldContinue)
+bool isKnownToSsh(const SshHost &host, const CancelCheck &isCancelled)
 {
     return std::ranges::any_of(host.knownFiles, [&](const QString &file) {
         return QFileInfo(file).isFile() &&
-               !outputOf(u"ssh-keygen"_s, {u"-F"_s, host.name, u"-f"_s, file}, shouldContinue)
+               !outputOf(u"ssh-keygen"_s, {u"-F"_s, host.name, u"-f"_s, file}, isCancelled)
                     .isEmpty();
     });
 }
@@ -139,7 +139,7 @@ std::optional<QStringList> sshArguments(const QString &settings)
 }
 
 QHash<QString, QString> newHostKeys(const QList<NodePlan> &nodes, const RolloutAccess &access,
-                                    const std::function<bool()> &shouldContinue)
+                                    const CancelCheck &isCancelled)
 {
     QHash<QString, QString> keys;
     const std::optional<QStringList> arguments = sshArguments(access.settings);
@@ -147,15 +147,15 @@ QHash<QString, QString> newHostKeys(const QList<NodePlan> &nodes, const RolloutA
         return keys;
     QMap<QString, QList<SshHost>> strangers; // by port, since each scan has one
     for (const NodePlan &node : nodes) {
-        const std::optional<SshHost> host = sshHostOf(node, *arguments, shouldContinue);
-        if (host && !isKnownToSsh(*host, shouldContinue))
+        const std::optional<SshHost> host = sshHostOf(node, *arguments, isCancelled);
+        if (host && !isKnownToSsh(*host, isCancelled))
             strangers[host->port].append(*host);
     }
     for (auto [port, hosts] : strangers.asKeyValueRange()) {
         QStringList scan{u"-T"_s, u"10"_s, u"-t"_s, u"ed25519,ecdsa,rsa"_s, u"-p"_s, port};
         for (const SshHost &host : hosts)
             scan.append(host.address);
-        const QByteArray scanned = outputOf(u"ssh-keyscan"_s, scan, shouldContinue);
+        const QByteArray scanned = outputOf(u"ssh-keyscan"_s, scan, isCancelled);
         for (const SshHost &host : hosts) {
             const QString key = keyOf(host, scanned);
             if (key.isEmpty())
@@ -163,7 +163,7 @@ QHash<QString, QString> newHostKeys(const QList<NodePlan> &nodes, const RolloutA
             if (const QString fingerprint = fingerprintOf(key);
                 !access.acceptedKeys.contains(fingerprint))
                 keys.insert(host.node, fingerprint);
-            else if (!isKnownToSsh(host, shouldContinue)) // two nodes may share a host
+            else if (!isKnownToSsh(host, isCancelled)) // two nodes may share a host
                 writeDown(host, key);
         }
     }

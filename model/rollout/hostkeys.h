@@ -2,10 +2,9 @@
 
 #include "plan/clusterplan.h"
 #include "rollout/rollout.h"
+#include "support/longwork.h"
 
 #include <QHash>
-
-#include <functional>
 
 namespace das {
 
@@ -15,8 +14,8 @@ std::optional<QStringList> sshArguments(const QString &settings);
 
 /// The fingerprints of hosts that SSH of this computer does not know yet, by the ids of their
 /// nodes. Those that access.acceptedKeys has are written down, and are none. A key that has changed
-/// is never looked at: SSH refuses it. `shouldContinue` is asked now and then; false ends it.
+/// is never looked at: SSH refuses it.
 QHash<QString, QString> newHostKeys(const QList<NodePlan> &nodes, const RolloutAccess &access,
-                                    const std::function<bool()> &shouldContinue);
+                                    const CancelCheck &isCancelled);
 
 } // namespace das

@@ -89,7 +89,7 @@ bool Playbooks::knowsHosts()
 {
     const QHash<QString, QString> keys = newHostKeys(reached().nodes, m_access, [this] {
         tell();
-        return !m_isAskedToStop;
+        return m_isAskedToStop;
     });
     for (auto key = keys.begin(); key != keys.end(); ++key)
         m_progress.showNewKey(key.key(), key.value());

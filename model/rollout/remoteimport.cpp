@@ -124,23 +124,23 @@ RemoteImport::RemoteImport(const QStringList &addresses, const QString &settings
     m_user = m_waiting.value(0).user;
 }
 
-Result<> RemoteImport::run(const std::function<bool()> &shouldContinue)
+Result<> RemoteImport::run(const CancelCheck &isCancelled)
 {
     if (m_question == Question::HostKeys) {
         for (const QString &subject : std::as_const(m_subjects))
             m_access.acceptedKeys.append(subject.section(u' ', -1));
     }
     ask(Question::None, {});
-    if (asksForKeys(shouldContinue))
+    if (asksForKeys(isCancelled))
         return {};
     for (; !m_waiting.isEmpty(); m_waiting.removeFirst()) {
         const Host host = m_waiting.first();
-        Result<> visited = visit(host, {}, shouldContinue);
+        Result<> visited = visit(host, {}, isCancelled);
         if (m_question == Question::SudoPassword && !m_access.sudoPassword.isEmpty()) {
             ask(Question::None, {}); // only a host that asks for it gets it
-            visited = visit(host, m_access.sudoPassword, shouldContinue);
+            visited = visit(host, m_access.sudoPassword, isCancelled);
         }
-        if (!shouldContinue())
+        if (isCancelled())
             return fail(Text::tr("stopped; nothing was changed"));
         if (m_question == Question::SudoPassword)
             return {};
@@ -187,7 +187,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &folder, const QStrin
     return cluster;
 }
 
-bool RemoteImport::asksForKeys(const std::function<bool()> &shouldContinue)
+bool RemoteImport::asksForKeys(const CancelCheck &isCancelled)
 {
     QList<NodePlan> hosts;
     for (const Host &host : std::as_const(m_waiting)) {
@@ -195,7 +195,7 @@ bool RemoteImport::asksForKeys(const std::function<bool()> &shouldContinue)
         node.id = node.ip = host.name;
     }
     QStringList subjects;
-    const QHash<QString, QString> keys = newHostKeys(hosts, m_access, shouldContinue);
+    const QHash<QString, QString> keys = newHostKeys(hosts, m_access, isCancelled);
     for (const auto &[host, fingerprint] : keys.asKeyValueRange())
         subjects.append(host + u"  "_s + fingerprint);
     subjects.sort();
@@ -205,7 +205,7 @@ bool RemoteImport::asksForKeys(const std::function<bool()> &shouldContinue)
 }
 
 Result<> RemoteImport::visit(const Host &host, const QString &sudoPassword,
-                             const std::function<bool()> &shouldContinue)
+                             const CancelCheck &isCancelled)
 {
     QProcess ssh;
     ssh.start(u"ssh"_s, sshArguments(m_access.settings).value_or(QStringList()) +
@@ -217,7 +217,7 @@ Result<> RemoteImport::visit(const Host &host, const QString &sudoPassword,
     ssh.closeWriteChannel();
     const QDeadlineTimer deadline(kHostBudget);
     waitForEnd(ssh, [&] {
-        return shouldContinue() && !deadline.hasExpired() && ssh.bytesAvailable() < kMaxFileLength;
+        return isCancelled() || deadline.hasExpired() || ssh.bytesAvailable() >= kMaxFileLength;
     });
     if (ssh.exitStatus() != QProcess::NormalExit)
         return fail(Text::tr("sent no snapshot in time"), host.name);

@@ -3,6 +3,7 @@
 #include "import/importhomes.h"
 #include "pack/snapshot.h"
 #include "rollout/rollout.h"
+#include "support/longwork.h"
 
 namespace das {
 
@@ -22,7 +23,7 @@ public:
 
     /// Continues up to the next question; calling it again answers that with yes. Fails where one
     /// of the addresses gives no snapshot; a member that gives none is an issue.
-    Result<> run(const std::function<bool()> &shouldContinue);
+    Result<> run(const CancelCheck &isCancelled);
 
     Question question() const { return m_question; }
     /// The hosts that it is about; a new one with its fingerprint.
@@ -44,9 +45,8 @@ private:
         QStringList ports = {}; ///< of members there; empty: the user named it
     };
 
-    bool asksForKeys(const std::function<bool()> &shouldContinue);
-    Result<> visit(const Host &host, const QString &sudoPassword,
-                   const std::function<bool()> &shouldContinue);
+    bool asksForKeys(const CancelCheck &isCancelled);
+    Result<> visit(const Host &host, const QString &sudoPassword, const CancelCheck &isCancelled);
     void findMembers();
     void ask(Question question, const QStringList &subjects);
 

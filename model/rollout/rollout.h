@@ -1,6 +1,7 @@
 #pragma once
 
 #include "rollout/rolloutprogress.h"
+#include "support/longwork.h"
 #include "work/clusterwork.h"
 
 #include <functional>
@@ -55,7 +56,7 @@ using ProgressCallback = std::function<bool(const QList<NodeProgress> &)>;
 
 /// What is done from here once all nodes are configured, and before any starts. Returns what it
 /// did, in words; ends soon after its argument, which it may ask in any thread, says true.
-using RolloutPreparation = std::function<Result<QString>(const std::function<bool()> &isCancelled)>;
+using RolloutPreparation = std::function<Result<QString>(const CancelCheck &isCancelled)>;
 
 /// The program that does the work, or how to install it.
 Result<QString> findAnsible();

@@ -31,11 +31,11 @@ qint64 serverOf(const QString &pidFile)
     return isServer ? process : 0;
 }
 
-void waitForEnd(QProcess &process, const std::function<bool()> &shouldContinue)
+void waitForEnd(QProcess &process, const CancelCheck &isCancelled)
 {
-    constexpr int kAskAfter = 250; // ms
+    constexpr int kAskAfter = 100; // ms
     while (!process.waitForFinished(kAskAfter) && process.state() != QProcess::NotRunning) {
-        if (!shouldContinue())
+        if (isCancelled())
             process.kill();
     }
 }

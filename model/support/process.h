@@ -1,8 +1,8 @@
 #pragma once
 
-#include <QString>
+#include "support/longwork.h"
 
-#include <functional>
+#include <QString>
 
 class QProcess;
 
@@ -13,8 +13,7 @@ namespace das {
 /// process id).
 qint64 serverOf(const QString &pidFile);
 
-/// Waits until the process has ended; kills it once `shouldContinue`, which is asked now and then,
-/// says no.
-void waitForEnd(QProcess &process, const std::function<bool()> &shouldContinue);
+/// Waits until the process has ended; kills it when it is cancelled.
+void waitForEnd(QProcess &process, const CancelCheck &isCancelled);
 
 } // namespace das

@@ -131,14 +131,13 @@ bool haveOwnPasswords(const QList<NodeStart> &starts, const ProductProfile &prof
 }
 
 Result<> forEachNode(const ClusterWork &work, const QList<NodeStart> &nodes,
-                     const std::function<NodeTask()> &newTask,
-                     const std::function<bool(int)> &begin)
+                     const std::function<NodeTask()> &newTask, const Progress &begin)
 {
     return runJobs(static_cast<int>(nodes.size()), begin, [&]() -> JobWorker {
         return [&nodes, task = newTask(), changes = std::make_shared<WorkChanges>(work)](
-                   int job, const ContinueCheck &shouldContinue) {
+                   int job, const CancelCheck &isCancelled) {
             return changes->of(nodes[job]).and_then([&](const NodeChanges &node) {
-                return task(job, node, shouldContinue);
+                return task(job, node, isCancelled);
             });
         };
     });

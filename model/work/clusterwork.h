@@ -5,6 +5,7 @@
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
+#include "support/longwork.h"
 #include "support/result.h"
 #include "work/jobrun.h"
 
@@ -66,13 +67,11 @@ private:
 /// What is to be done with the changes of the node of that number. It runs beside others; what it
 /// returns is called in the order of the nodes.
 using NodeTask = std::function<Result<JobEnd>(int index, const NodeChanges &changes,
-                                              const ContinueCheck &shouldContinue)>;
+                                              const CancelCheck &isCancelled)>;
 
 /// Computes what each node becomes and hands it to a task of `newTask`, which makes one for each
 /// thread. No node is kept, so memory does not grow with their number. `begin` as for runJobs().
-Result<> forEachNode(
-    const ClusterWork &work, const QList<NodeStart> &nodes,
-    const std::function<NodeTask()> &newTask,
-    const std::function<bool(int)> &begin = [](int) { return true; });
+Result<> forEachNode(const ClusterWork &work, const QList<NodeStart> &nodes,
+                     const std::function<NodeTask()> &newTask, const Progress &begin = {});
 
 } // namespace das

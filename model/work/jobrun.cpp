@@ -18,8 +18,7 @@ constexpr int kMaxThreads = 2;
 
 class JobRun {
 public:
-    JobRun(int count, const std::function<bool(int)> &begin,
-           const std::function<JobWorker()> &newWorker)
+    JobRun(int count, const Progress &begin, const std::function<JobWorker()> &newWorker)
         : m_count(count),
           m_begin(begin),
           m_newWorker(newWorker)
@@ -42,7 +41,7 @@ private:
     {
         const JobWorker work = m_newWorker();
         for (std::optional<int> job = next(); job; job = next())
-            end(*job, work(*job, [this] { return shouldContinue(); }));
+            end(*job, work(*job, [this] { return isCancelled(); }));
     }
 
     std::optional<int> next()
@@ -68,15 +67,15 @@ private:
         m_turn.notify_all();
     }
 
-    bool shouldContinue()
+    bool isCancelled()
     {
         const std::scoped_lock lock(m_mutex);
-        return isWanted(m_begun - 1);
+        return !isWanted(m_begun - 1);
     }
 
     bool isWanted(int job) // under the lock
     {
-        if (m_result && !m_begin(job)) {
+        if (m_result && m_begin && !m_begin(job)) {
             m_result = fail(Text::tr("stopped; nothing was changed"));
             m_turn.notify_all();
         }
@@ -84,7 +83,7 @@ private:
     }
 
     int m_count;
-    const std::function<bool(int)> &m_begin;
+    const Progress &m_begin;
     const std::function<JobWorker()> &m_newWorker;
     std::mutex m_mutex;
     std::condition_variable m_turn;
@@ -95,8 +94,7 @@ private:
 
 } // namespace
 
-Result<> runJobs(int count, const std::function<bool(int)> &begin,
-                 const std::function<JobWorker()> &newWorker)
+Result<> runJobs(int count, const Progress &begin, const std::function<JobWorker()> &newWorker)
 {
     return JobRun(count, begin, newWorker).run();
 }

@@ -21,16 +21,15 @@ Result<QByteArray> ArchivesPlugin::zipOf(const QList<BundleFile> &files, const Z
     return zipBytes(files, last);
 }
 
-Result<> ArchivesPlugin::check(const QString &zip,
-                               const std::function<bool()> &shouldContinue) const
+Result<> ArchivesPlugin::check(const QString &zip, const CancelCheck &isCancelled) const
 {
-    return checkZip(zip, shouldContinue);
+    return checkZip(zip, isCancelled);
 }
 
 Result<> ArchivesPlugin::copy(const QString &zip, const Zip &bundle, const QString &path,
-                              const std::function<bool()> &shouldContinue) const
+                              const CancelCheck &isCancelled) const
 {
-    return copyZip(zip, bundle, path, shouldContinue);
+    return copyZip(zip, bundle, path, isCancelled);
 }
 
 } // namespace das

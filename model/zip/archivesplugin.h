@@ -1,6 +1,7 @@
 #pragma once
 
 #include "pack/archives.h"
+#include "support/longwork.h"
 
 #include <QObject>
 
@@ -15,9 +16,9 @@ public:
     Result<std::unique_ptr<PackSource>> openPack(const QString &zip) const override;
     Result<QString> topFolder(const QString &zip) const override;
     Result<QByteArray> zipOf(const QList<BundleFile> &files, const Zip &last) const override;
-    Result<> check(const QString &zip, const std::function<bool()> &shouldContinue) const override;
+    Result<> check(const QString &zip, const CancelCheck &isCancelled) const override;
     Result<> copy(const QString &zip, const Zip &bundle, const QString &path,
-                  const std::function<bool()> &shouldContinue) const override;
+                  const CancelCheck &isCancelled) const override;
 };
 
 } // namespace das

@@ -31,13 +31,13 @@ struct ZipError {
 };
 
 /// libzip asks at every step whether to give up.
-int isUnwanted(zip_t * /*archive*/, void *shouldContinue)
+int isUnwanted(zip_t * /*archive*/, void *isCancelled)
 {
-    return (*static_cast<const ContinueCheck *>(shouldContinue))() ? 0 : 1;
+    return (*static_cast<const CancelCheck *>(isCancelled))() ? 1 : 0;
 }
 
 Result<> writeInto(ZipRedirect &redirect, const QString &zip, const QList<BundleFile> &files,
-                   const QString &path, ContinueCheck shouldContinue)
+                   const QString &path, CancelCheck isCancelled)
 {
     ZipError opening;
     ZipSource source = redirect.source(&opening.error);
@@ -58,7 +58,7 @@ Result<> writeInto(ZipRedirect &redirect, const QString &zip, const QList<Bundle
         if (!put)
             return put;
     }
-    zip_register_cancel_callback_with_state(archive.get(), isUnwanted, nullptr, &shouldContinue);
+    zip_register_cancel_callback_with_state(archive.get(), isUnwanted, nullptr, &isCancelled);
     if (zip_close(archive.get()) != 0) // this is what writes
         return fail(Text::tr("cannot be written: %1")
                         .arg(whyFailed(redirect, zip_get_error(archive.get()))),
@@ -69,12 +69,12 @@ Result<> writeInto(ZipRedirect &redirect, const QString &zip, const QList<Bundle
 
 /// Through libzip, which reads and writes every byte.
 Result<> copyWithCare(const QString &zip, const QList<BundleFile> &files, const QString &path,
-                      const ContinueCheck &shouldContinue)
+                      const CancelCheck &isCancelled)
 {
     ZipRedirect redirect;
     if (Result<> opened = redirect.open(zip, path); !opened)
         return opened;
-    Result<> written = writeInto(redirect, zip, files, path, shouldContinue);
+    Result<> written = writeInto(redirect, zip, files, path, isCancelled);
     if (!written)
         QFile::remove(path);
     return written;
@@ -92,7 +92,7 @@ Result<QString> topFolderOf(const QString &zip)
     });
 }
 
-Result<> checkZip(const QString &zip, const ContinueCheck &shouldContinue)
+Result<> checkZip(const QString &zip, const CancelCheck &isCancelled)
 {
     const Result<ZipArchive> opened = openZip(zip);
     if (!opened)
@@ -103,7 +103,7 @@ Result<> checkZip(const QString &zip, const ContinueCheck &shouldContinue)
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
         const ZipFile file(zip_fopen_index(archive, index, 0));
         zip_int64_t got = file ? 1 : -1;
-        while (got > 0 && shouldContinue())
+        while (got > 0 && !isCancelled())
             got = zip_fread(file.get(), piece.data(), kCheckedPiece); // compares at the end
         if (got < 0)
             return fail(
@@ -116,7 +116,7 @@ Result<> checkZip(const QString &zip, const ContinueCheck &shouldContinue)
 }
 
 Result<> copyZip(const QString &zip, const Zip &bundle, const QString &path,
-                 const ContinueCheck &shouldContinue)
+                 const CancelCheck &isCancelled)
 {
     const Result<ZipArchive> archive = openZip(zip);
     if (!archive)
@@ -124,10 +124,10 @@ Result<> copyZip(const QString &zip, const Zip &bundle, const QString &path,
     const Result<ZipIndex> index = indexOf(archive->get(), zip);
     if (!index)
         return tl::unexpected(index.error());
-    const Result<bool> isSpliced = spliceZip(zip, *index, bundle, path, shouldContinue);
+    const Result<bool> isSpliced = spliceZip(zip, *index, bundle, path, isCancelled);
     if (!isSpliced)
         return tl::unexpected(isSpliced.error());
-    return *isSpliced ? Result<>() : copyWithCare(zip, bundle.files, path, shouldContinue);
+    return *isSpliced ? Result<>() : copyWithCare(zip, bundle.files, path, isCancelled);
 }
 
 } // namespace das

@@ -85,10 +85,10 @@ void moveBelow(const QByteArray &folder, QByteArray &record)
 /// Writes a zip that takes most entries from another one.
 class Splice {
 public:
-    Splice(QFile &from, QFile &to, const ContinueCheck &shouldContinue)
+    Splice(QFile &from, QFile &to, const CancelCheck &isCancelled)
         : m_from(from),
           m_to(to),
-          m_goesOn(shouldContinue)
+          m_isCancelled(isCancelled)
     {
     }
 
@@ -109,7 +109,7 @@ private:
 
     QFile &m_from;
     QFile &m_to;
-    const ContinueCheck &m_goesOn;
+    const CancelCheck &m_isCancelled;
     qint64 m_read = 0;
     qint64 m_written = 0;
 };
@@ -117,7 +117,7 @@ private:
 Result<> Splice::copyUntil(qint64 end)
 {
     while (m_read < end) {
-        if (!m_goesOn())
+        if (m_isCancelled())
             return fail(Text::tr("stopped; nothing was changed"));
         // Whole blocks can be shared, and the kernel copies so many bytes at a time: what is before
         // such a place goes by itself.
@@ -256,7 +256,7 @@ bool fits(const QFile &zip, const ZipDirectory &pack, const Zip &bundle)
 } // namespace
 
 Result<bool> spliceZip(const QString &zip, const ZipIndex &index, const Zip &bundle,
-                       const QString &path, const ContinueCheck &shouldContinue)
+                       const QString &path, const CancelCheck &isCancelled)
 {
     QFile from(zip);
     if (!from.open(QIODevice::ReadOnly | QIODevice::Unbuffered))
@@ -277,7 +277,7 @@ Result<bool> spliceZip(const QString &zip, const ZipIndex &index, const Zip &bun
     // Blocks that are reserved at once are filled in three quarters of the time. Where it cannot be
     // done, it is not needed.
     ::fallocate(to.handle(), 0, 0, from.size());
-    Splice splice(from, to, shouldContinue);
+    Splice splice(from, to, isCancelled);
     const Result<> written =
         writeInto(splice, *pack, *replaced, *contents, bundle, index.root.toUtf8());
     if (written)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "export/zipwriter.h"
+#include "support/longwork.h"
 #include "work/jobrun.h"
 #include "zip/ziparchive.h"
 
@@ -10,6 +11,6 @@ namespace das {
 /// where the file system can. `index` is that of the pack's zip. False, with nothing written, for
 /// an odd zip, which needs more care.
 Result<bool> spliceZip(const QString &zip, const ZipIndex &index, const Zip &bundle,
-                       const QString &path, const ContinueCheck &shouldContinue);
+                       const QString &path, const CancelCheck &isCancelled);
 
 } // namespace das

@@ -69,7 +69,7 @@ class TestAnsibleExport : public QObject {
     static const ProductProfile &profile() { return *profileById(kSamplePackProduct); }
     QString out() const { return m_folder.filePath(u"out"_s); }
 
-    Result<WrittenExport> write(const BundleProgress &progress = {}) const
+    Result<WrittenExport> write(const Progress &progress = {}) const
     {
         return writeAnsible(
             {m_plan, {}, test::sourceFolder() + u"/resources/samplepack"_s, &profile()}, out(),
@@ -273,8 +273,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
 
     void stop_or_failure_leaves_what_was_there()
     {
-        QVERIFY_ERROR(write([](int done, int, const QString &) { return done < 3; }),
-                      u"stopped; nothing was changed"_s);
+        QVERIFY_ERROR(write([](int done) { return done < 3; }), u"stopped; nothing was changed"_s);
         QVERIFY(!QFileInfo::exists(out()));
         QVERIFY(QDir().mkpath(out()));
         QVERIFY_OK(writeFile(out() + u"/host_vars"_s, "mine", kPublicFile));

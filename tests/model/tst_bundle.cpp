@@ -210,7 +210,7 @@ private slots:
     void stop_leaves_not_even_the_folder()
     {
         const QTemporaryDir folder;
-        const auto stopAtThird = [](int done, int, const QString &) { return done < 2; };
+        const auto stopAtThird = [](int done) { return done < 2; };
         QVERIFY_ERROR(writeBundles(m_work, folder.filePath(u"a/b"_s), stopAtThird),
                       u"stopped; nothing was changed"_s);
         QCOMPARE(entriesOf(folder.path()), QStringList());

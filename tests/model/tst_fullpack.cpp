@@ -101,7 +101,7 @@ class TestFullPack : public QObject {
         return changes;
     }
 
-    Result<WrittenExport> write(const QString &zip, const BundleProgress &progress = {}) const
+    Result<WrittenExport> write(const QString &zip, const Progress &progress = {}) const
     {
         return writeBundles({m_plan,
                              {{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}},
@@ -332,7 +332,7 @@ private slots:
     void only_the_owner_reads_it_from_the_first_byte_on()
     {
         QStringList seen;
-        const auto look = [&](int, int, const QString &) {
+        const auto look = [&](int) {
             QDirIterator staged(out(), {u"*.zip"_s}, QDir::Files | QDir::Hidden,
                                 QDirIterator::Subdirectories);
             while (staged.hasNext()) {
@@ -354,7 +354,7 @@ private slots:
     void stop_in_the_middle_of_a_pack_leaves_not_even_the_folder()
     {
         int calls = 0;
-        const auto stop = [&calls](int, int, const QString &) { return ++calls < 5; };
+        const auto stop = [&calls](int) { return ++calls < 5; };
         QVERIFY_ERROR(write(m_long, stop), u"stopped; nothing was changed"_s);
         QCOMPARE(calls, 5);
         QCOMPARE(entriesOf(m_folder->path()), QStringList());
@@ -375,8 +375,7 @@ private slots:
             DAS_SKIP_FORBIDDEN("only root can mount a small disk");
         const auto unmount = qScopeGuard([&] { ::umount(place.constData()); });
         int begun = 0;
-        const Result<WrittenExport> written =
-            write(m_long, [&begun](int, int, const QString &) { return ++begun > 0; });
+        const Result<WrittenExport> written = write(m_long, [&begun](int) { return ++begun > 0; });
         QVERIFY_ERROR(written, u"not enough disk space: 8.4 MB free, 42."_s);
         QCOMPARE(begun, 0);
         QCOMPARE(entriesOf(m_folder->filePath(u"a"_s)), QStringList());
@@ -413,8 +412,8 @@ private slots:
         const QByteArray pack = readFile(m_long).value_or("");
         QVERIFY_OK(writeFile(source, pack, kPublicFile));
         const QByteArray other = QByteArray(pack).replace("conf/carbon.xml", "conf/nothing.xm");
-        const auto change = [&](int done, int total, const QString &) {
-            return done + 1 < total || writeFile(source, other, kPublicFile);
+        const auto change = [&](int done) {
+            return done + 1 < m_plan.nodes.size() || writeFile(source, other, kPublicFile);
         };
         const Result<WrittenExport> written = write(source, change);
         QVERIFY_ERROR(written, source + u"/wso2das-3.0.0/repository/conf/carbon.xml"_s);

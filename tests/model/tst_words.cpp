@@ -51,7 +51,7 @@ constexpr OldPhrase kOldNames[]{
     {"KeyRing|Ring(?=$|Answer|Session)", "Keyring"},
     {"BringUp", "Runbook"},
     {"Sighting", "Observation"},
-    {"GoesOn|MayReadOn", "ContinueCheck, ReadProgress"},
+    {"GoesOn|MayReadOn", "CancelCheck, ReadProgress"},
     {"Wish$", "Mode"},
     {"Turning", "Wrapping, Spinner"},
 };

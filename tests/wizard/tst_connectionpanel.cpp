@@ -394,7 +394,7 @@ private slots:
         {
             PlanSession session;
             DatabaseCreation creation(session);
-            creation.setCreator([](const ProbeInput &, const std::function<bool()> &isCancelled) {
+            creation.setCreator([](const ProbeInput &, const CancelCheck &isCancelled) {
                 while (!isCancelled())
                     QThread::yieldCurrentThread();
                 return Result<QStringList>(QStringList());

@@ -11,8 +11,7 @@ namespace das {
 DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_creator([](const ProbeInput &input,
-                   const std::function<bool()> &isCancelled) -> Result<QStringList> {
+      m_creator([](const ProbeInput &input, const CancelCheck &isCancelled) -> Result<QStringList> {
           if (!services())
               return tl::unexpected(services().error());
           return (*services())->createDatabases(input, kProbeBudget, isCancelled);

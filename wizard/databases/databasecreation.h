@@ -1,6 +1,7 @@
 #pragma once
 
 #include "probe/probe.h"
+#include "support/longwork.h"
 #include "support/result.h"
 
 #include <QFutureWatcher>
@@ -19,8 +20,8 @@ class DatabaseCreation : public QObject {
 
 public:
     /// Gives the names of the databases that were created; ends soon after `isCancelled`.
-    using Creator = std::function<Result<QStringList>(const ProbeInput &input,
-                                                      const std::function<bool()> &isCancelled)>;
+    using Creator =
+        std::function<Result<QStringList>(const ProbeInput &input, const CancelCheck &isCancelled)>;
 
     explicit DatabaseCreation(PlanSession &session, QObject *parent = nullptr);
     ~DatabaseCreation() override;

@@ -41,13 +41,10 @@ QList<DeployRow> AnsibleTarget::rows() const
 
 DeployJob::Work AnsibleTarget::work(const QString &folder) const
 {
-    return [input = workOf(session()),
-            folder](const DeployJob::Progress &progress) -> Result<QStringList> {
-        return writeAnsible(input, folder,
-                            [&](int done, int /*total*/, const QString & /*nodeId*/) {
-                                return progress(done);
-                            })
-            .map([](const WrittenExport &files) { return files.paths; });
+    return [input = workOf(session()), folder](const Progress &progress) -> Result<QStringList> {
+        return writeAnsible(input, folder, progress).map([](const WrittenExport &files) {
+            return files.paths;
+        });
     };
 }
 

@@ -174,10 +174,10 @@ void BackupsTarget::start()
     for (const BackupHome &home : chosenHomes())
         homes.append(home.home);
     ApplyMarker::begin(homes);
-    m_job->start(count(), [homes, name = m_found.times[m_found.chosen].name](
-                              const DeployJob::Progress &progress) {
-        return restoreBackup(name, homes, progress);
-    });
+    m_job->start(count(),
+                 [homes, name = m_found.times[m_found.chosen].name](const Progress &progress) {
+                     return restoreBackup(name, homes, progress);
+                 });
 }
 
 void BackupsTarget::stop()

@@ -79,11 +79,8 @@ QList<DeployRow> BundlesTarget::rows() const
 DeployJob::Work BundlesTarget::work(const QString &folder) const
 {
     return [input = workOf(session()), folder,
-            isWhole = isWhole()](const DeployJob::Progress &progress) -> Result<QStringList> {
-        const auto shouldContinue = [&](int done, int /*total*/, const QString & /*nodeId*/) {
-            return progress(done);
-        };
-        return writeBundles(input, folder, shouldContinue,
+            isWhole = isWhole()](const Progress &progress) -> Result<QStringList> {
+        return writeBundles(input, folder, progress,
                             isWhole ? BundleKind::WholePack : BundleKind::ChangedFiles)
             .map([](const WrittenExport &written) { return written.paths; });
     };

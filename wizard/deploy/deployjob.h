@@ -1,5 +1,6 @@
 #pragma once
 
+#include "support/longwork.h"
 #include "support/result.h"
 
 #include <QFutureWatcher>
@@ -17,8 +18,6 @@ class DeployJob : public QObject {
     Q_OBJECT
 
 public:
-    /// Told that number `done` (from 0) is begun; false: stop, and leave nothing behind.
-    using Progress = std::function<bool(int done)>;
     /// Returns the paths that it wrote. It runs on the worker thread: everything by value.
     using Work = std::function<Result<QStringList>(const Progress &progress)>;
 

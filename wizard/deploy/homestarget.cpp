@@ -176,13 +176,10 @@ void HomesTarget::start()
 {
     ApplyMarker::begin(homesToWrite());
     m_job->start(count(),
-                 [changes = m_toWrite, planJson = planToJson(plan())](
-                     const DeployJob::Progress &progress) -> Result<QStringList> {
+                 [changes = m_toWrite,
+                  planJson = planToJson(plan())](const Progress &progress) -> Result<QStringList> {
                      const Result<QList<AppliedHome>> applied =
-                         applyToHomes(changes, planJson,
-                                      [&](int done, int /*total*/, const QString & /*nodeId*/) {
-                                          return progress(done);
-                                      });
+                         applyToHomes(changes, planJson, progress);
                      if (!applied)
                          return tl::unexpected(applied.error());
                      QStringList paths;

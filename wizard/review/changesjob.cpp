@@ -57,7 +57,7 @@ FilePreview filePreview(const FileChange &file, const FileComparison::Diffs &dif
     return preview;
 }
 
-Result<ClusterPreview> previewOf(const ClusterWork &work, const std::function<bool(int)> &begin)
+Result<ClusterPreview> previewOf(const ClusterWork &work, const Progress &begin)
 {
     const QList<NodeStart> starts =
         work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work);
@@ -65,7 +65,7 @@ Result<ClusterPreview> previewOf(const ClusterWork &work, const std::function<bo
     const auto newTask = [&preview]() -> NodeTask {
         return [&preview, compared = std::make_shared<FileComparison>()](
                    int /*index*/, const NodeChanges &changes,
-                   const ContinueCheck & /*shouldContinue*/) -> Result<JobEnd> {
+                   const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             QList<FileComparison::Diffs> diffs;
             for (const FileChange &file : changes.files)
                 diffs.append(compared->of(changes.nodeId, file));

@@ -194,7 +194,7 @@ void ReadClusterPopover::continueWith(const RemoteImport &remote)
         Reading reading{remote, {}};
         if (!isRemote)
             reading.cluster = readCluster(paths);
-        else if (const Result<> ran = reading.remote.run([&] { return !promise.isCanceled(); });
+        else if (const Result<> ran = reading.remote.run([&] { return promise.isCanceled(); });
                  !ran)
             reading.cluster = tl::unexpected(ran.error());
         else if (reading.remote.question() == RemoteImport::Question::None)

@@ -14,7 +14,7 @@ namespace {
 
 /// Creates those of one server.
 Result<> createOnServer(const ProbeInput &input, std::chrono::milliseconds budget,
-                        const std::function<bool()> &isCancelled, QStringList &created)
+                        const CancelCheck &isCancelled, QStringList &created)
 {
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
@@ -50,7 +50,7 @@ QList<DatabaseTables> databasesWithScripts(const ProbeInput &input)
 }
 
 Result<> fillOnServer(const ProbeInput &input, const TableScripts &scripts,
-                      const std::function<bool()> &isCancelled, QStringList &filled)
+                      const CancelCheck &isCancelled, QStringList &filled)
 {
     const DatabaseType &type = *input.plan.connection().type;
     const auto statements = [&](TableSource source, bool isStrict) -> Result<QStringList> {
@@ -80,7 +80,7 @@ Result<> fillOnServer(const ProbeInput &input, const TableScripts &scripts,
 
 Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds budget,
-                                           const std::function<bool()> &isCancelled)
+                                           const CancelCheck &isCancelled)
 {
     QStringList created;
     for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {
@@ -99,7 +99,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
 }
 
 Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,
-                                        const std::function<bool()> &isCancelled)
+                                        const CancelCheck &isCancelled)
 {
     QStringList filled;
     for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {

@@ -2,6 +2,7 @@
 
 #include "probe/proberunner.h"
 #include "probe/services.h"
+#include "support/longwork.h"
 
 namespace das {
 
@@ -12,13 +13,13 @@ namespace das {
 /// each server, and ends soon after `isCancelled`, which is asked in other threads too, says true.
 Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds budget = kProbeBudget,
-                                           const std::function<bool()> &isCancelled = {});
+                                           const CancelCheck &isCancelled = {});
 
 /// Runs the pack's own scripts in the databases of the plan that have no tables, and leaves the
 /// others alone, and the same servers as above. Returns the names of those that got theirs. The
 /// databases have to be there; where a script fails, none of its tables stays. Ends soon after
 /// `isCancelled` says true.
 Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,
-                                        const std::function<bool()> &isCancelled = {});
+                                        const CancelCheck &isCancelled = {});
 
 } // namespace das
