@@ -7450,6 +7450,530 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>شغّل العقد الأخرى ذات هذا الدور. إن كانت تعمل فأعد تشغيل هذه العقدة</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>اليوم %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>أمس</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>موجودة</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>فارغة</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>لا جداول فيها</numerusform>
+            <numerusform>فيها جدول واحد</numerusform>
+            <numerusform>فيها جدولان</numerusform>
+            <numerusform>فيها %n جداول</numerusform>
+            <numerusform>فيها %n جدولًا</numerusform>
+            <numerusform>فيها %n جدول</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>تغيّر بعده</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>يُختبر</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>غير موجودة بعد</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>غير موجودة بعد: %1 من %2</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>كلها موجودة</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>لا أخطاء</numerusform>
+            <numerusform>خطأ واحد</numerusform>
+            <numerusform>خطآن</numerusform>
+            <numerusform>%n أخطاء</numerusform>
+            <numerusform>%n خطأ</numerusform>
+            <numerusform>%n خطأ</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>لا تحذيرات</numerusform>
+            <numerusform>تحذير واحد</numerusform>
+            <numerusform>تحذيران</numerusform>
+            <numerusform>%n تحذيرات</numerusform>
+            <numerusform>%n تحذيرًا</numerusform>
+            <numerusform>%n تحذير</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>مكتملة</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>جارية</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>مقفلة</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>غير لازمة</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>لم تُزَر</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>اليوم، %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>أمس، %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>%1 اليوم</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>%1 أمس</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>استُعيدت</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>استُعيدت ملفات ما قبل %1</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>أول عملية نشر</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>نُشر برزم العقد</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>نُشر على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>نُشر على هذا الحاسوب: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>لم يُنشر عبر SSH على أي عقدة</numerusform>
+            <numerusform>نُشر عبر SSH على عقدة واحدة</numerusform>
+            <numerusform>نُشر عبر SSH على عقدتين</numerusform>
+            <numerusform>نُشر عبر SSH على %n عقد</numerusform>
+            <numerusform>نُشر عبر SSH على %n عقدة</numerusform>
+            <numerusform>نُشر عبر SSH على %n عقدة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>انقطعت عملية نشر سابقة. استعدها أولًا: اختر «على هذا الحاسوب» في علامة التبويب الأخرى</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1 حسب عنوان URL</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 على %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>لا اتصالات لم تُختبر</numerusform>
+            <numerusform>اتصال واحد لم يُختبر</numerusform>
+            <numerusform>اتصالان لم يُختبرا</numerusform>
+            <numerusform>%n اتصالات لم تُختبر</numerusform>
+            <numerusform>%n اتصالًا لم يُختبر</numerusform>
+            <numerusform>%n اتصال لم يُختبر</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>يجري الاختبار، %1 من %2. يمكنك متابعة العمل.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>تغيّر بعد الاختبار في %1</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>أُوقف في %1. %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>اختُبر في %1 خلال %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>لم يفشل أي اتصال</numerusform>
+            <numerusform>فشل اتصال واحد</numerusform>
+            <numerusform>فشل اتصالان</numerusform>
+            <numerusform>فشلت %n اتصالات</numerusform>
+            <numerusform>فشل %n اتصالًا</numerusform>
+            <numerusform>فشل %n اتصال</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 مكررة</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>«%1» ليس دورًا</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>الأدوار</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>تخطي</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>العمود %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>نجح</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>تحذير</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>فشل</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>جرى تخطيه</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>لم يُختبر: أُوقف</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>في الانتظار</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>إنشاء قواعد البيانات...</numerusform>
+            <numerusform>إنشاء قاعدة بيانات واحدة...</numerusform>
+            <numerusform>إنشاء قاعدتي بيانات...</numerusform>
+            <numerusform>إنشاء %n قواعد بيانات...</numerusform>
+            <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
+            <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>نسخ الإعداد</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>%1 أخرى مثلها</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 م.ث</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>لا يمكن استخدام %1 حزمةً أصلية</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>اختر ملف zip أو مجلد حزمة المنتج. يمكنك المتابعة بدونها.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>عُرفت من bin/version.txt. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>ما إصدار هذه الحزمة؟</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>ملفاتها تطابق عدة إصدارات.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>يمثّل هذا أكثر من %1 عقدة</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>ينقص رقم</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>ليس للمدى نهاية</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>ينتهي المدى قبل بدايته: %1 أصغر من %2</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>القوس «]» ليس له قوس بداية</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>القوس «[» غير مغلق</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>لم يُختر سجل</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>ليس سجل خادم</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>غير مقروء</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>تبدأ</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>بدأت</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>انضمت</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>قُرئ</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>يُقرأ</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 من %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>تتعذر قراءة أي سجل</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>لا يحتوي %1 على أي سطر من خادم.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>لم تبدأ بعد</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>شغّل العقد. إذا كانت على مضيفين آخرين، فاختر نسخًا من سجلاتها أو أفلتها هنا.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>لا يُعرف أي سجل</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>اختر wso2carbon.log لكل عقدة، أو أفلت الملفات هنا.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>المفقود: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>بدأت العقدة</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>لم تبدأ العقدة بعد</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>كل العقد (%1) في عنقود واحد</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>لا توجد عقدتان في عنقود واحد بعد</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>لا شيء للتحقق منه بعد</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>لا عقد في الخطة.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>تجري قراءة السجلات</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>تجري قراءة سجل %1</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>يمكنك متابعة العمل. مغادرة الصفحة توقف القراءة.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>لم يُقرأ شيء بعد</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>أكثر من عنقود، والمقصود عنقود واحد</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>لم يُختر سجل</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>لم تبدأ أي عقدة بعد</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>لا أخطاء في العنقود</numerusform>
+            <numerusform>خطأ واحد في العنقود</numerusform>
+            <numerusform>خطآن في العنقود</numerusform>
+            <numerusform>%n أخطاء في العنقود</numerusform>
+            <numerusform>%n خطأ في العنقود</numerusform>
+            <numerusform>%n خطأ في العنقود</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>يظهر الخلل أولًا.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>بدأت</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>انضمت %1 من %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1، لا تحذيرات</numerusform>
+            <numerusform>%1، تحذير واحد</numerusform>
+            <numerusform>%1، تحذيران</numerusform>
+            <numerusform>%1، %n تحذيرات</numerusform>
+            <numerusform>%1، %n تحذيرًا</numerusform>
+            <numerusform>%1، %n تحذير</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>تُتابَع السجلات ما دامت هذه الصفحة مفتوحة.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>لا تُظهر السجلات أي خلل. وهي تُتابَع ما دامت هذه الصفحة مفتوحة.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>فشل بدء العقدة</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>فشل البدء</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>كل العقد (%1) في العنقود</numerusform>
+            <numerusform>عقدة واحدة من %1 ليست في العنقود</numerusform>
+            <numerusform>عقدتان من %1 ليستا في العنقود</numerusform>
+            <numerusform>%n عقد من %1 ليست في العنقود</numerusform>
+            <numerusform>%n عقدة من %1 ليست في العنقود</numerusform>
+            <numerusform>%n عقدة من %1 ليست في العنقود</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>لا عقد مفقودة من %1</numerusform>
+            <numerusform>واحدة من %1 مفقودة</numerusform>
+            <numerusform>اثنتان من %1 مفقودتان</numerusform>
+            <numerusform>%n من %1 مفقودة</numerusform>
+            <numerusform>%n من %1 مفقودة</numerusform>
+            <numerusform>%n من %1 مفقودة</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>انضمت %1 من %2 حتى الآن</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>لم يُتحقق بعد</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>أكثر من عنقود</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>فشل البدء</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>تعذّر نسخ السجلات من العقد</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>خارج العنقود</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8266,128 +8790,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>تغيّر بعده</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>نجح</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>تحذير</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>فشل</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>جرى تخطيه</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>لم يُختبر: أُوقف</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>يُختبر</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>في الانتظار</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>إنشاء قواعد البيانات...</numerusform>
-            <numerusform>إنشاء قاعدة بيانات واحدة...</numerusform>
-            <numerusform>إنشاء قاعدتي بيانات...</numerusform>
-            <numerusform>إنشاء %n قواعد بيانات...</numerusform>
-            <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
-            <numerusform>إنشاء %n قاعدة بيانات...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>نسخ الإعداد</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 أخرى مثلها</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 م.ث</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 ث</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>لا اتصالات لم تُختبر</numerusform>
-            <numerusform>اتصال واحد لم يُختبر</numerusform>
-            <numerusform>اتصالان لم يُختبرا</numerusform>
-            <numerusform>%n اتصالات لم تُختبر</numerusform>
-            <numerusform>%n اتصالًا لم يُختبر</numerusform>
-            <numerusform>%n اتصال لم يُختبر</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>يجري الاختبار، %1 من %2. يمكنك متابعة العمل.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>تغيّر بعد الاختبار في %1</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>أُوقف في %1. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>اختُبر في %1 خلال %2. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>لم يفشل أي اتصال</numerusform>
-            <numerusform>فشل اتصال واحد</numerusform>
-            <numerusform>فشل اتصالان</numerusform>
-            <numerusform>فشلت %n اتصالات</numerusform>
-            <numerusform>فشل %n اتصالًا</numerusform>
-            <numerusform>فشل %n اتصال</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1 حسب عنوان URL</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 و%2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%1 على %2</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8460,52 +8862,6 @@ before: %2</source>
     <message>
         <source>move of a database</source>
         <translation>نقل قاعدة بيانات</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>موجودة</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>فارغة</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>لا جداول فيها</numerusform>
-            <numerusform>فيها جدول واحد</numerusform>
-            <numerusform>فيها جدولان</numerusform>
-            <numerusform>فيها %n جداول</numerusform>
-            <numerusform>فيها %n جدولًا</numerusform>
-            <numerusform>فيها %n جدول</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>تغيّر بعده</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>يُختبر</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>غير موجودة بعد</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>غير موجودة بعد: %1 من %2</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>كلها موجودة</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>لم يُختبر</translation>
     </message>
 </context>
 <context>
@@ -9242,64 +9598,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>اليوم، %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>أمس، %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>%1 اليوم</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>%1 أمس</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>استُعيدت</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>استُعيدت ملفات ما قبل %1</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>أول عملية نشر</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>نُشر برزم العقد</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>نُشر على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>نُشر على هذا الحاسوب: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>لم يُنشر عبر SSH على أي عقدة</numerusform>
-            <numerusform>نُشر عبر SSH على عقدة واحدة</numerusform>
-            <numerusform>نُشر عبر SSH على عقدتين</numerusform>
-            <numerusform>نُشر عبر SSH على %n عقد</numerusform>
-            <numerusform>نُشر عبر SSH على %n عقدة</numerusform>
-            <numerusform>نُشر عبر SSH على %n عقدة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>انقطعت عملية نشر سابقة. استعدها أولًا: اختر «على هذا الحاسوب» في علامة التبويب الأخرى</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9822,253 +10120,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 و%2 أخرى</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>لم يُختر سجل</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>لا سجل بعد</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>ليس سجل خادم</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>غير مقروء</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>متوقفة</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>تبدأ</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>بدأت</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>انضمت</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>قُرئ</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>في الانتظار</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>يُقرأ</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 من %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>تتعذر قراءة أي سجل</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>لا يحتوي %1 على أي سطر من خادم.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>لم تبدأ بعد</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>شغّل العقد. إذا كانت على مضيفين آخرين، فاختر نسخًا من سجلاتها أو أفلتها هنا.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>لا يُعرف أي سجل</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>اختر wso2carbon.log لكل عقدة، أو أفلت الملفات هنا.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>المفقود: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>بدأت العقدة</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>لم تبدأ العقدة بعد</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>كل العقد (%1) في عنقود واحد</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>لا توجد عقدتان في عنقود واحد بعد</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>لا شيء للتحقق منه بعد</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>لا عقد في الخطة.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>تجري قراءة السجلات</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>تجري قراءة سجل %1</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>يمكنك متابعة العمل. مغادرة الصفحة توقف القراءة.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>لم يُقرأ شيء بعد</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>أكثر من عنقود، والمقصود عنقود واحد</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>لم يُختر سجل</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>لم تبدأ أي عقدة بعد</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>لا أخطاء في العنقود</numerusform>
-            <numerusform>خطأ واحد في العنقود</numerusform>
-            <numerusform>خطآن في العنقود</numerusform>
-            <numerusform>%n أخطاء في العنقود</numerusform>
-            <numerusform>%n خطأ في العنقود</numerusform>
-            <numerusform>%n خطأ في العنقود</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>يظهر الخلل أولًا.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>لا أخطاء</numerusform>
-            <numerusform>خطأ واحد</numerusform>
-            <numerusform>خطآن</numerusform>
-            <numerusform>%n أخطاء</numerusform>
-            <numerusform>%n خطأ</numerusform>
-            <numerusform>%n خطأ</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>بدأت</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>انضمت %1 من %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1، لا تحذيرات</numerusform>
-            <numerusform>%1، تحذير واحد</numerusform>
-            <numerusform>%1، تحذيران</numerusform>
-            <numerusform>%1، %n تحذيرات</numerusform>
-            <numerusform>%1، %n تحذيرًا</numerusform>
-            <numerusform>%1، %n تحذير</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>تُتابَع السجلات ما دامت هذه الصفحة مفتوحة.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>لا تُظهر السجلات أي خلل. وهي تُتابَع ما دامت هذه الصفحة مفتوحة.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>فشل بدء العقدة</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>فشل البدء</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>كل العقد (%1) في العنقود</numerusform>
-            <numerusform>عقدة واحدة من %1 ليست في العنقود</numerusform>
-            <numerusform>عقدتان من %1 ليستا في العنقود</numerusform>
-            <numerusform>%n عقد من %1 ليست في العنقود</numerusform>
-            <numerusform>%n عقدة من %1 ليست في العنقود</numerusform>
-            <numerusform>%n عقدة من %1 ليست في العنقود</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>لا عقد مفقودة من %1</numerusform>
-            <numerusform>واحدة من %1 مفقودة</numerusform>
-            <numerusform>اثنتان من %1 مفقودتان</numerusform>
-            <numerusform>%n من %1 مفقودة</numerusform>
-            <numerusform>%n من %1 مفقودة</numerusform>
-            <numerusform>%n من %1 مفقودة</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>انضمت %1 من %2 حتى الآن</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>لم يُتحقق بعد</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>أكثر من عنقود</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>فشل البدء</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>تعذّر نسخ السجلات من العقد</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>خارج العنقود</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10528,37 +10579,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>لا يمكن استخدام %1 حزمةً أصلية</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>لا يوجد %1</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>اختر ملف zip أو مجلد حزمة المنتج. يمكنك المتابعة بدونها.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 غير مدعوم</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>عُرفت من bin/version.txt. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>ما إصدار هذه الحزمة؟</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>ملفاتها تطابق عدة إصدارات.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10706,29 +10726,6 @@ before: %2</source>
     <message>
         <source>If a node exists:</source>
         <translation>إذا كانت العقدة موجودة من قبل:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 مكررة</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>«%1» ليس دورًا</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>الأدوار</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>تخطي</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>العمود %1</translation>
     </message>
 </context>
 <context>
@@ -10911,37 +10908,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>يمثّل هذا أكثر من %1 عقدة</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>ينقص رقم</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>«%1» ليس عددًا</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>ليس للمدى نهاية</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>ينتهي المدى قبل بدايته: %1 أصغر من %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>القوس «]» ليس له قوس بداية</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>القوس «[» غير مغلق</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -11047,21 +11013,6 @@ before: %2</source>
     <message>
         <source>Sign in</source>
         <translation>تسجيل الدخول</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>اليوم %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>أمس</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>تتعذر قراءته</translation>
     </message>
 </context>
 <context>
@@ -11957,59 +11908,6 @@ before: %2</source>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>&amp;نسخ الكل (%1)</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>لا أخطاء</numerusform>
-            <numerusform>خطأ واحد</numerusform>
-            <numerusform>خطآن</numerusform>
-            <numerusform>%n أخطاء</numerusform>
-            <numerusform>%n خطأ</numerusform>
-            <numerusform>%n خطأ</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>لا تحذيرات</numerusform>
-            <numerusform>تحذير واحد</numerusform>
-            <numerusform>تحذيران</numerusform>
-            <numerusform>%n تحذيرات</numerusform>
-            <numerusform>%n تحذيرًا</numerusform>
-            <numerusform>%n تحذير</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>مكتملة</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>تحذير</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>خطأ</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>جارية</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>مقفلة</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>غير لازمة</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>لم تُزَر</translation>
     </message>
 </context>
 <context>

@@ -7426,6 +7426,486 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Starten Sie die anderen Knoten dieser Rolle. Wenn sie laufen, starten Sie diesen neu</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>heute %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>gestern</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>vorhanden</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>hat %n Tabelle</numerusform>
+            <numerusform>hat %n Tabellen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>seither geändert</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>wird getestet</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>noch nicht vorhanden</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%1 von %2 noch nicht vorhanden</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>alle vorhanden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n Fehler</numerusform>
+            <numerusform>%n Fehler</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n Warnung</numerusform>
+            <numerusform>%n Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>vollständig</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>läuft</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>gesperrt</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>nicht nötig</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>nicht besucht</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>Heute, %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>Gestern, %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>heute, %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>gestern, %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>Dateien von vor %1 wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>Erste Bereitstellung</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>Mit Knoten-Bundles bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>Auf diesem Rechner bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>Auf diesem Rechner bereitgestellt: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>Über SSH auf %n Knoten bereitgestellt</numerusform>
+            <numerusform>Über SSH auf %n Knoten bereitgestellt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>Eine frühere Bereitstellung wurde unterbrochen. Stellen Sie sie zuerst wieder her: Wählen Sie auf der anderen Registerkarte „Auf diesem Rechner“</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1 über URL</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n Verbindung nicht getestet</numerusform>
+            <numerusform>%n Verbindungen nicht getestet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>Test %1 von %2 läuft. Sie können weiterarbeiten.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>Seit dem Test um %1 geändert</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>Um %1 abgebrochen. %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>Um %1 in %2 getestet. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n Verbindung fehlgeschlagen</numerusform>
+            <numerusform>%n Verbindungen fehlgeschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 kommt doppelt vor</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>„%1“ ist keine Rolle</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Rollen</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Überspringen</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>Spalte %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>bestanden</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>mit Warnung</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>übersprungen</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>nicht getestet: abgebrochen</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>%n Datenbank erstellen...</numerusform>
+            <numerusform>%n Datenbanken erstellen...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Einstellung kopieren</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>%1 weitere dieser Art</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 ist nicht als Produkt-Pack verwendbar</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>Wählen Sie ZIP-Datei oder Ordner des Produkt-Packs. Sie können auch ohne es fortfahren.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>Erkannt an bin/version.txt. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>Welche Version hat dieses Pack?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>Seine Dateien passen zu mehreren Versionen.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>Das steht für mehr als %1 Knoten</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>Eine Zahl fehlt</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>Der Bereich hat kein Ende</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>Der Bereich endet vor seinem Anfang: %1 ist kleiner als %2</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>Zur Klammer „]“ fehlt die öffnende</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>Die Klammer „[“ ist nicht geschlossen</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>kein Log gewählt</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>kein Server-Log</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>nicht lesbar</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>gestartet</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>beigetreten</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>gelesen</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>wird gelesen</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>Kein Log ist lesbar</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 enthält keine Zeile eines Servers.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Noch nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>Starten Sie die Knoten. Laufen sie auf anderen Hosts, wählen Sie Kopien ihrer Logs oder ziehen Sie sie hierher.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>Kein Log bekannt</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>Wählen Sie die wso2carbon.log jedes Knotens, oder legen Sie die Dateien hier ab.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>Es fehlt: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>Der Knoten ist gestartet</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>Der Knoten ist noch nicht gestartet</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>Alle %1 Knoten sind in einem Cluster</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>Noch sind keine zwei Knoten in einem Cluster</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>Noch nichts zu prüfen</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>Der Plan hat keine Knoten.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>Logs werden gelesen</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>Log von %1 wird gelesen</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>Sie können weiterarbeiten. Beim Verlassen der Seite wird das Lesen abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>Noch wurde nichts gelesen</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>Mehr als ein Cluster, wo einer gemeint war</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>Kein Log gewählt</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>Noch ist kein Knoten gestartet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>%n Fehler im Cluster</numerusform>
+            <numerusform>%n Fehler im Cluster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>Was nicht stimmt, steht zuerst.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Gestartet</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%1 von %2 beigetreten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, %n Warnung</numerusform>
+            <numerusform>%1, %n Warnungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>Die Logs werden verfolgt, solange diese Seite offen ist.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>Die Logs zeigen keine Probleme. Sie werden verfolgt, solange diese Seite offen ist.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>Der Start des Knotens ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>Start fehlgeschlagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%n von %1 Knoten ist nicht im Cluster</numerusform>
+            <numerusform>%n von %1 Knoten sind nicht im Cluster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>%n von %1 fehlt</numerusform>
+            <numerusform>%n von %1 fehlen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>Bisher sind %1 von %2 beigetreten</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Noch nicht geprüft</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>Mehr als ein Cluster</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>Start fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>Die Logs konnten nicht von den Knoten kopiert werden</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>nicht im Cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8182,116 +8662,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>seither geändert</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>bestanden</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>mit Warnung</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>übersprungen</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>nicht getestet: abgebrochen</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>wird getestet</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>wartet</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>%n Datenbank erstellen...</numerusform>
-            <numerusform>%n Datenbanken erstellen...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Einstellung kopieren</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 weitere dieser Art</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n Verbindung nicht getestet</numerusform>
-            <numerusform>%n Verbindungen nicht getestet</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Test %1 von %2 läuft. Sie können weiterarbeiten.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Seit dem Test um %1 geändert</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Um %1 abgebrochen. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>Um %1 in %2 getestet. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n Verbindung fehlgeschlagen</numerusform>
-            <numerusform>%n Verbindungen fehlgeschlagen</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1 über URL</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 und %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%1 auf %2</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8364,48 +8734,6 @@ vorher: %2</translation>
     <message>
         <source>move of a database</source>
         <translation>Verschieben einer Datenbank</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>vorhanden</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>leer</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>hat %n Tabelle</numerusform>
-            <numerusform>hat %n Tabellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>seither geändert</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>wird getestet</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>noch nicht vorhanden</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%1 von %2 noch nicht vorhanden</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>alle vorhanden</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>nicht getestet</translation>
     </message>
 </context>
 <context>
@@ -9110,60 +9438,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>Heute, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Gestern, %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>heute, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>gestern, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Dateien von vor %1 wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Erste Bereitstellung</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Mit Knoten-Bundles bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Auf diesem Rechner bereitgestellt</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Auf diesem Rechner bereitgestellt: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Über SSH auf %n Knoten bereitgestellt</numerusform>
-            <numerusform>Über SSH auf %n Knoten bereitgestellt</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Eine frühere Bereitstellung wurde unterbrochen. Stellen Sie sie zuerst wieder her: Wählen Sie auf der anderen Registerkarte „Auf diesem Rechner“</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9626,233 +9900,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 und %2 weitere</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>kein Log gewählt</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>noch kein Log</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>kein Server-Log</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>nicht lesbar</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>gestoppt</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>startet</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>gestartet</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>beigetreten</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>gelesen</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>wartet</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>wird gelesen</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>Kein Log ist lesbar</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 enthält keine Zeile eines Servers.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Noch nicht gestartet</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>Starten Sie die Knoten. Laufen sie auf anderen Hosts, wählen Sie Kopien ihrer Logs oder ziehen Sie sie hierher.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>Kein Log bekannt</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>Wählen Sie die wso2carbon.log jedes Knotens, oder legen Sie die Dateien hier ab.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>Es fehlt: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>Der Knoten ist gestartet</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>Der Knoten ist noch nicht gestartet</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>Alle %1 Knoten sind in einem Cluster</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>Noch sind keine zwei Knoten in einem Cluster</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>Noch nichts zu prüfen</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>Der Plan hat keine Knoten.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Logs werden gelesen</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>Log von %1 wird gelesen</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>Sie können weiterarbeiten. Beim Verlassen der Seite wird das Lesen abgebrochen.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>Noch wurde nichts gelesen</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>Mehr als ein Cluster, wo einer gemeint war</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>Kein Log gewählt</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>Noch ist kein Knoten gestartet</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n Fehler im Cluster</numerusform>
-            <numerusform>%n Fehler im Cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>Was nicht stimmt, steht zuerst.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n Fehler</numerusform>
-            <numerusform>%n Fehler</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Gestartet</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 von %2 beigetreten</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n Warnung</numerusform>
-            <numerusform>%1, %n Warnungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>Die Logs werden verfolgt, solange diese Seite offen ist.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>Die Logs zeigen keine Probleme. Sie werden verfolgt, solange diese Seite offen ist.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>Der Start des Knotens ist fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>Start fehlgeschlagen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n von %1 Knoten ist nicht im Cluster</numerusform>
-            <numerusform>%n von %1 Knoten sind nicht im Cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>%n von %1 fehlt</numerusform>
-            <numerusform>%n von %1 fehlen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>Bisher sind %1 von %2 beigetreten</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Noch nicht geprüft</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>Mehr als ein Cluster</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>Start fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>Die Logs konnten nicht von den Knoten kopiert werden</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>nicht im Cluster</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10260,37 +10307,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 ist nicht als Produkt-Pack verwendbar</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 gibt es nicht</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>Wählen Sie ZIP-Datei oder Ordner des Produkt-Packs. Sie können auch ohne es fortfahren.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 wird nicht unterstützt</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>Erkannt an bin/version.txt. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>Welche Version hat dieses Pack?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>Seine Dateien passen zu mehreren Versionen.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10426,29 +10442,6 @@ vorher: %2</translation>
     <message>
         <source>If a node exists:</source>
         <translation>Wo schon ein Knoten vorhanden ist:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 kommt doppelt vor</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>„%1“ ist keine Rolle</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>Rollen</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Überspringen</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>Spalte %1</translation>
     </message>
 </context>
 <context>
@@ -10631,37 +10624,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>Das steht für mehr als %1 Knoten</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Eine Zahl fehlt</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>„%1“ ist keine Zahl</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>Der Bereich hat kein Ende</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>Der Bereich endet vor seinem Anfang: %1 ist kleiner als %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>Zur Klammer „]“ fehlt die öffnende</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>Die Klammer „[“ ist nicht geschlossen</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10755,21 +10717,6 @@ vorher: %2</translation>
     <message>
         <source>Sign in</source>
         <translation>Anmelden</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>heute %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>gestern</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>kann nicht gelesen werden</translation>
     </message>
 </context>
 <context>
@@ -11613,51 +11560,6 @@ vorher: %2</translation>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>&amp;Alle %1 kopieren</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n Fehler</numerusform>
-            <numerusform>%n Fehler</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n Warnung</numerusform>
-            <numerusform>%n Warnungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>vollständig</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>Warnung</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>Fehler</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>läuft</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>gesperrt</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>nicht nötig</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>nicht besucht</translation>
     </message>
 </context>
 <context>

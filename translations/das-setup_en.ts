@@ -45,6 +45,83 @@
             <numerusform>Sign in to %n more hosts of the cluster?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>%n table</numerusform>
+            <numerusform>%n tables</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n error</numerusform>
+            <numerusform>%n errors</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n warning</numerusform>
+            <numerusform>%n warnings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>Deployed to %n node over SSH</numerusform>
+            <numerusform>Deployed to %n nodes over SSH</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n connection not tested</numerusform>
+            <numerusform>%n connections not tested</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n connection failed</numerusform>
+            <numerusform>%n connections failed</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>Create %n database...</numerusform>
+            <numerusform>Create %n databases...</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>%n error in the cluster</numerusform>
+            <numerusform>%n errors in the cluster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, %n warning</numerusform>
+            <numerusform>%1, %n warnings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%n of %1 nodes has not joined the cluster</numerusform>
+            <numerusform>%n of %1 nodes have not joined the cluster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>%n of %1 missing</numerusform>
+            <numerusform>%n of %1 missing</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -173,43 +250,6 @@
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Create %n database...</numerusform>
-            <numerusform>Create %n databases...</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n connection not tested</numerusform>
-            <numerusform>%n connections not tested</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n connection failed</numerusform>
-            <numerusform>%n connections failed</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n table</numerusform>
-            <numerusform>%n tables</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::DatabasesPage</name>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -271,16 +311,6 @@
         <translation>
             <numerusform>HBase, %n ZooKeeper</numerusform>
             <numerusform>HBase, %n ZooKeepers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::FoundBackups</name>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Deployed to %n node over SSH</numerusform>
-            <numerusform>Deployed to %n nodes over SSH</numerusform>
         </translation>
     </message>
 </context>
@@ -404,44 +434,6 @@
         <translation>
             <numerusform>%n issue</numerusform>
             <numerusform>%n issues</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::LogRows</name>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n error in the cluster</numerusform>
-            <numerusform>%n errors in the cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n error</numerusform>
-            <numerusform>%n errors</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n warning</numerusform>
-            <numerusform>%1, %n warnings</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n of %1 nodes has not joined the cluster</numerusform>
-            <numerusform>%n of %1 nodes have not joined the cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>%n of %1 missing</numerusform>
-            <numerusform>%n of %1 missing</numerusform>
         </translation>
     </message>
 </context>
@@ -687,23 +679,6 @@
         <translation>
             <numerusform>This plan was imported from %n installation folder: %1.</numerusform>
             <numerusform>This plan was imported from %n installation folders: %1.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n error</numerusform>
-            <numerusform>%n errors</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n warning</numerusform>
-            <numerusform>%n warnings</numerusform>
         </translation>
     </message>
 </context>

@@ -7426,6 +7426,486 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Arranque los demás nodos de este rol. Si ya están en marcha, reinicie este</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>hoy, %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>ayer</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>existe</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>está vacía</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>tiene %n tabla</numerusform>
+            <numerusform>tiene %n tablas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>cambió después</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>probando</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>aún no existe</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%1 de %2 aún no existen</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>existen todas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n error</numerusform>
+            <numerusform>%n errores</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n advertencia</numerusform>
+            <numerusform>%n advertencias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>completo</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>en curso</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>bloqueado</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>no necesario</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>no visitado</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>Hoy, %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>Ayer, %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>hoy, %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>ayer, %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Restaurado</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>Restaurados los archivos anteriores a %1</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>Primer despliegue</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>Desplegado con paquetes de nodo</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>Desplegado en este equipo</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>Desplegado en este equipo: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>Desplegado por SSH en %n nodo</numerusform>
+            <numerusform>Desplegado por SSH en %n nodos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>Un despliegue anterior se interrumpió. Restáurelo primero: elija «En este equipo» en la otra pestaña</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1 por su URL</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 en %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n conexión sin probar</numerusform>
+            <numerusform>%n conexiones sin probar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>Probando, %1 de %2. Puede seguir trabajando.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>Cambió después de la prueba (%1)</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>Detenido (%1). %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>Probado (%1) en %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n conexión fallida</numerusform>
+            <numerusform>%n conexiones fallidas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 aparece dos veces</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>«%1» no es un rol</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Roles</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Omitir</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>columna %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>correcto</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>advertencia</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>fallido</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>omitido</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>sin probar: detenido</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>en espera</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>Crear %n base de datos...</numerusform>
+            <numerusform>Crear %n bases de datos...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Copiar ajuste</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>%1 más como este</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 no se puede usar como distribución del producto</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>Elija el zip o la carpeta de la distribución del producto. Puede continuar sin ella.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>Reconocida por bin/version.txt. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>¿De qué versión es esta distribución?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>Sus archivos corresponden a varias versiones.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>Esto equivale a más de %1 nodos</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>Falta un número</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>El rango no tiene final</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>El rango termina antes de empezar: %1 es menor que %2</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>El corchete «]» no tiene apertura</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>El corchete «[» no está cerrado</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>ningún log elegido</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>no es log de un servidor</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>ilegible</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>arrancando</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>arrancado</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>unido</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>leído</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>leyendo</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>No se puede leer ningún log</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 no contiene ninguna línea de un servidor.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Aún sin arrancar</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>Inicie los nodos. Si funcionan en otros hosts, elija copias de sus registros o suéltelas aquí.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>No se conoce ningún log</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>Elija el wso2carbon.log de cada nodo o suelte aquí los archivos.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>Faltan: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>El nodo ha arrancado</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>El nodo aún no ha arrancado</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>Los %1 nodos están en un mismo clúster</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>Aún no hay dos nodos en un mismo clúster</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>Aún no hay nada que verificar</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>El plan no tiene nodos.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>Leyendo los logs</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>Leyendo el log de %1</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>Puede seguir trabajando. Al salir de la página se detiene la lectura.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>Aún no se ha leído nada</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>Más de un clúster, donde debía haber uno</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>Ningún log elegido</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>Aún no ha arrancado ningún nodo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>%n error en el clúster</numerusform>
+            <numerusform>%n errores en el clúster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>Lo que falla aparece primero.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Arrancado</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%1 de %2 unidos</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, %n advertencia</numerusform>
+            <numerusform>%1, %n advertencias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>Los logs se siguen mientras esta página está abierta.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>Los logs no muestran ningún fallo. Se siguen mientras esta página está abierta.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>El nodo no pudo iniciarse</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>Error al iniciar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%n de %1 nodos no está en el clúster</numerusform>
+            <numerusform>%n de %1 nodos no están en el clúster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>Falta %n de %1</numerusform>
+            <numerusform>Faltan %n de %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>Hasta ahora se han unido %1 de %2</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Aún sin verificar</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>Más de un clúster</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>error al iniciar</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>No se pudieron copiar los registros de los nodos</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>fuera del clúster</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8182,116 +8662,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>cambió después</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>correcto</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>advertencia</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>fallido</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>omitido</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>sin probar: detenido</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>probando</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>en espera</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Crear %n base de datos...</numerusform>
-            <numerusform>Crear %n bases de datos...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Copiar ajuste</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 más como este</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n conexión sin probar</numerusform>
-            <numerusform>%n conexiones sin probar</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Probando, %1 de %2. Puede seguir trabajando.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Cambió después de la prueba (%1)</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Detenido (%1). %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>Probado (%1) en %2. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n conexión fallida</numerusform>
-            <numerusform>%n conexiones fallidas</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1 por su URL</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 y %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%1 en %2</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8364,48 +8734,6 @@ antes: %2</translation>
     <message>
         <source>move of a database</source>
         <translation>traslado de una base de datos</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>existe</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>está vacía</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>tiene %n tabla</numerusform>
-            <numerusform>tiene %n tablas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>cambió después</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>probando</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>aún no existe</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%1 de %2 aún no existen</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>existen todas</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>sin probar</translation>
     </message>
 </context>
 <context>
@@ -9110,60 +9438,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>Hoy, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Ayer, %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>hoy, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>ayer, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Restaurado</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Restaurados los archivos anteriores a %1</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Primer despliegue</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Desplegado con paquetes de nodo</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Desplegado en este equipo</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Desplegado en este equipo: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Desplegado por SSH en %n nodo</numerusform>
-            <numerusform>Desplegado por SSH en %n nodos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Un despliegue anterior se interrumpió. Restáurelo primero: elija «En este equipo» en la otra pestaña</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9626,233 +9900,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 y %2 más</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>ningún log elegido</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>aún sin log</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>no es log de un servidor</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>ilegible</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>detenido</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>arrancando</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>arrancado</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>unido</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>leído</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>en espera</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>leyendo</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>No se puede leer ningún log</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 no contiene ninguna línea de un servidor.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Aún sin arrancar</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>Inicie los nodos. Si funcionan en otros hosts, elija copias de sus registros o suéltelas aquí.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>No se conoce ningún log</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>Elija el wso2carbon.log de cada nodo o suelte aquí los archivos.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>Faltan: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>El nodo ha arrancado</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>El nodo aún no ha arrancado</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>Los %1 nodos están en un mismo clúster</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>Aún no hay dos nodos en un mismo clúster</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>Aún no hay nada que verificar</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>El plan no tiene nodos.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Leyendo los logs</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>Leyendo el log de %1</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>Puede seguir trabajando. Al salir de la página se detiene la lectura.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>Aún no se ha leído nada</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>Más de un clúster, donde debía haber uno</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>Ningún log elegido</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>Aún no ha arrancado ningún nodo</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n error en el clúster</numerusform>
-            <numerusform>%n errores en el clúster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>Lo que falla aparece primero.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n error</numerusform>
-            <numerusform>%n errores</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Arrancado</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 de %2 unidos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n advertencia</numerusform>
-            <numerusform>%1, %n advertencias</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>Los logs se siguen mientras esta página está abierta.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>Los logs no muestran ningún fallo. Se siguen mientras esta página está abierta.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>El nodo no pudo iniciarse</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>Error al iniciar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n de %1 nodos no está en el clúster</numerusform>
-            <numerusform>%n de %1 nodos no están en el clúster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>Falta %n de %1</numerusform>
-            <numerusform>Faltan %n de %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>Hasta ahora se han unido %1 de %2</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Aún sin verificar</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>Más de un clúster</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>error al iniciar</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>No se pudieron copiar los registros de los nodos</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>fuera del clúster</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10260,37 +10307,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 no se puede usar como distribución del producto</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>No existe %1</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>Elija el zip o la carpeta de la distribución del producto. Puede continuar sin ella.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 no es compatible</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>Reconocida por bin/version.txt. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>¿De qué versión es esta distribución?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>Sus archivos corresponden a varias versiones.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10426,29 +10442,6 @@ antes: %2</translation>
     <message>
         <source>If a node exists:</source>
         <translation>Donde ya hay un nodo:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 aparece dos veces</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>«%1» no es un rol</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>Roles</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Omitir</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>columna %1</translation>
     </message>
 </context>
 <context>
@@ -10631,37 +10624,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>Esto equivale a más de %1 nodos</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Falta un número</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>«%1» no es un número</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>El rango no tiene final</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>El rango termina antes de empezar: %1 es menor que %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>El corchete «]» no tiene apertura</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>El corchete «[» no está cerrado</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10755,21 +10717,6 @@ antes: %2</translation>
     <message>
         <source>Sign in</source>
         <translation>Iniciar sesión</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>hoy, %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>ayer</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>no se puede leer</translation>
     </message>
 </context>
 <context>
@@ -11613,51 +11560,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>Co&amp;piar los %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n error</numerusform>
-            <numerusform>%n errores</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n advertencia</numerusform>
-            <numerusform>%n advertencias</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>completo</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>advertencia</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>error</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>en curso</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>bloqueado</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>no necesario</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>no visitado</translation>
     </message>
 </context>
 <context>

@@ -7426,6 +7426,486 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Démarrez les autres nœuds de ce rôle. S&apos;ils tournent déjà, redémarrez celui-ci</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>aujourd’hui %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>hier</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>existe</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>vide</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>a %n table</numerusform>
+            <numerusform>a %n tables</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>modifié depuis</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>test en cours</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>pas encore là</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%1 sur %2 pas encore là</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>toutes là</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n erreur</numerusform>
+            <numerusform>%n erreurs</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n avertissement</numerusform>
+            <numerusform>%n avertissements</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>complète</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>en cours</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>verrouillée</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>inutile</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>non visitée</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>Aujourd’hui, %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>Hier, %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>aujourd’hui, %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>hier, %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Restauré</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>Fichiers d’avant %1 restaurés</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>Premier déploiement</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>Déployé avec les archives des nœuds</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>Déployé sur cet ordinateur</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>Déployé sur cet ordinateur : %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>Déployé par SSH sur %n nœud</numerusform>
+            <numerusform>Déployé par SSH sur %n nœuds</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>Un déploiement antérieur a été interrompu. Restaurez-le d’abord : choisissez « Sur cet ordinateur » dans l’autre onglet</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1 par URL</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n connexion non testée</numerusform>
+            <numerusform>%n connexions non testées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>Test en cours, %1 sur %2. Vous pouvez continuer à travailler.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>Modifié depuis le test de %1</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>Arrêté à %1. %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>Testé à %1 en %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n connexion en échec</numerusform>
+            <numerusform>%n connexions en échec</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 est présent deux fois</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas un rôle</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Rôles</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Ignorer</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>colonne %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>réussi</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>avertissement</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>échec</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>ignoré</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>non testé&#xa0;: arrêté</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>en attente</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>Créer %n base de données...</numerusform>
+            <numerusform>Créer %n bases de données...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Copier le réglage</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>%1 de plus du même type</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 ne peut pas servir de pack du produit</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>Choisissez le zip ou le dossier du pack du produit. Vous pouvez continuer sans lui.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>Reconnu d’après bin/version.txt. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>Quelle est la version de ce pack&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>Ses fichiers correspondent à plusieurs versions.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>Cela correspond à plus de %1 nœuds</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>Il manque un nombre</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>La plage n’a pas de fin</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>La plage finit avant son début&#xa0;: %1 est inférieur à %2</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>Le crochet «&#xa0;]&#xa0;» n’a pas d’ouverture</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>Le crochet «&#xa0;[&#xa0;» n’est pas fermé</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>aucun journal choisi</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>pas un journal de serveur</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>illisible</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>démarrage</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>démarré</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>réuni</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>lu</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>lecture</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>Aucun journal ne peut être lu</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 ne contient aucune ligne d’un serveur.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Pas encore démarré</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>Démarrez les nœuds. S’ils tournent sur d’autres hôtes, choisissez des copies de leurs journaux ou déposez-les ici.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>Aucun journal connu</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>Choisissez le wso2carbon.log de chaque nœud, ou déposez les fichiers ici.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>Manquants&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>Le nœud a démarré</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>Le nœud n’a pas encore démarré</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>Les %1 nœuds sont tous dans un même cluster</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>Pas encore deux nœuds dans un même cluster</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>Rien à vérifier pour l’instant</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>Le plan n’a pas de nœuds.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>Lecture des journaux</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>Lecture du journal de %1</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>Vous pouvez continuer à travailler. Quitter la page arrête la lecture.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>Rien n’a encore été lu</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>Plusieurs clusters au lieu d’un seul</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>Aucun journal choisi</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>Aucun nœud n’a encore démarré</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>%n erreur dans le cluster</numerusform>
+            <numerusform>%n erreurs dans le cluster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>Ce qui ne va pas figure en premier.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Démarré</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%1 sur %2 réunis</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, %n avertissement</numerusform>
+            <numerusform>%1, %n avertissements</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>Les journaux sont suivis tant que cette page est ouverte.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>Les journaux ne montrent aucun problème. Ils sont suivis tant que cette page est ouverte.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>Le démarrage du nœud a échoué</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>Échec du démarrage</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%n nœud sur %1 n’est pas dans le cluster</numerusform>
+            <numerusform>%n nœuds sur %1 ne sont pas dans le cluster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>%n sur %1 manque</numerusform>
+            <numerusform>%n sur %1 manquent</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>%1 sur %2 réunis jusqu’ici</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Pas encore vérifié</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>Plusieurs clusters</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>échec du démarrage</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>Les journaux n’ont pas pu être copiés depuis les nœuds</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>hors du cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8182,116 +8662,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>modifié depuis</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>réussi</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>avertissement</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>échec</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>ignoré</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>non testé&#xa0;: arrêté</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>test en cours</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>en attente</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Créer %n base de données...</numerusform>
-            <numerusform>Créer %n bases de données...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Copier le réglage</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>%1 de plus du même type</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n connexion non testée</numerusform>
-            <numerusform>%n connexions non testées</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Test en cours, %1 sur %2. Vous pouvez continuer à travailler.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Modifié depuis le test de %1</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Arrêté à %1. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>Testé à %1 en %2. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n connexion en échec</numerusform>
-            <numerusform>%n connexions en échec</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1 par URL</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 et %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%1 sur %2</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8364,48 +8734,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>move of a database</source>
         <translation>déplacement d’une base</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>existe</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>vide</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>a %n table</numerusform>
-            <numerusform>a %n tables</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>modifié depuis</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>test en cours</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>pas encore là</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%1 sur %2 pas encore là</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>toutes là</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>non testé</translation>
     </message>
 </context>
 <context>
@@ -9110,60 +9438,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>Aujourd’hui, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Hier, %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>aujourd’hui, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>hier, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Restauré</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Fichiers d’avant %1 restaurés</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Premier déploiement</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Déployé avec les archives des nœuds</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Déployé sur cet ordinateur</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Déployé sur cet ordinateur : %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Déployé par SSH sur %n nœud</numerusform>
-            <numerusform>Déployé par SSH sur %n nœuds</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Un déploiement antérieur a été interrompu. Restaurez-le d’abord : choisissez « Sur cet ordinateur » dans l’autre onglet</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9626,233 +9900,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 et %2 de plus</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>aucun journal choisi</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>pas encore de journal</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>pas un journal de serveur</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>illisible</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>arrêté</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>démarrage</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>démarré</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>réuni</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>lu</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>en attente</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>lecture</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 sur %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>Aucun journal ne peut être lu</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 ne contient aucune ligne d’un serveur.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Pas encore démarré</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>Démarrez les nœuds. S’ils tournent sur d’autres hôtes, choisissez des copies de leurs journaux ou déposez-les ici.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>Aucun journal connu</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>Choisissez le wso2carbon.log de chaque nœud, ou déposez les fichiers ici.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>Manquants&#xa0;: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>Le nœud a démarré</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>Le nœud n’a pas encore démarré</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>Les %1 nœuds sont tous dans un même cluster</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>Pas encore deux nœuds dans un même cluster</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>Rien à vérifier pour l’instant</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>Le plan n’a pas de nœuds.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Lecture des journaux</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>Lecture du journal de %1</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>Vous pouvez continuer à travailler. Quitter la page arrête la lecture.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>Rien n’a encore été lu</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>Plusieurs clusters au lieu d’un seul</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>Aucun journal choisi</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>Aucun nœud n’a encore démarré</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n erreur dans le cluster</numerusform>
-            <numerusform>%n erreurs dans le cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>Ce qui ne va pas figure en premier.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n erreur</numerusform>
-            <numerusform>%n erreurs</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Démarré</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 sur %2 réunis</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n avertissement</numerusform>
-            <numerusform>%1, %n avertissements</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>Les journaux sont suivis tant que cette page est ouverte.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>Les journaux ne montrent aucun problème. Ils sont suivis tant que cette page est ouverte.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>Le démarrage du nœud a échoué</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>Échec du démarrage</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n nœud sur %1 n’est pas dans le cluster</numerusform>
-            <numerusform>%n nœuds sur %1 ne sont pas dans le cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>%n sur %1 manque</numerusform>
-            <numerusform>%n sur %1 manquent</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>%1 sur %2 réunis jusqu’ici</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Pas encore vérifié</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>Plusieurs clusters</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>échec du démarrage</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>Les journaux n’ont pas pu être copiés depuis les nœuds</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>hors du cluster</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10260,37 +10307,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 ne peut pas servir de pack du produit</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 n’existe pas</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>Choisissez le zip ou le dossier du pack du produit. Vous pouvez continuer sans lui.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 n’est pas pris en charge</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>Reconnu d’après bin/version.txt. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>Quelle est la version de ce pack&#xa0;?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>Ses fichiers correspondent à plusieurs versions.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10426,29 +10442,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>If a node exists:</source>
         <translation>Là où un nœud existe déjà&#xa0;:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 est présent deux fois</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un rôle</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>Rôles</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Ignorer</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>colonne %1</translation>
     </message>
 </context>
 <context>
@@ -10631,37 +10624,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>Cela correspond à plus de %1 nœuds</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Il manque un nombre</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>«&#xa0;%1&#xa0;» n’est pas un nombre</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>La plage n’a pas de fin</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>La plage finit avant son début&#xa0;: %1 est inférieur à %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>Le crochet «&#xa0;]&#xa0;» n’a pas d’ouverture</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>Le crochet «&#xa0;[&#xa0;» n’est pas fermé</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10755,21 +10717,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Sign in</source>
         <translation>Se connecter</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>aujourd’hui %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>hier</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>ne peut pas être lu</translation>
     </message>
 </context>
 <context>
@@ -11613,51 +11560,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>&amp;Copier les %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n erreur</numerusform>
-            <numerusform>%n erreurs</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n avertissement</numerusform>
-            <numerusform>%n avertissements</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>complète</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>avertissement</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>erreur</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>en cours</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>verrouillée</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>inutile</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>non visitée</translation>
     </message>
 </context>
 <context>

@@ -7420,6 +7420,475 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>この役割のほかのノードを起動してください。起動済みなら、このノードを再起動してください</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>今日 %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>昨日</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>あり</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>空</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>テーブル %n 個</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>変更あり</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>テスト中</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>未作成</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%2 個中 %1 個が未作成</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>すべてあり</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>エラー %n 件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>警告 %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>完了</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>実行中</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>ロック中</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>不要</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>未表示</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>今日 %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>昨日 %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>今日 %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>昨日 %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>復元</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>%1 より前のファイルに復元</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>最初のデプロイ</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>ノードバンドルでデプロイ</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>このコンピューターにデプロイ</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>このコンピューターにデプロイ: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>SSH 経由で %n ノードにデプロイ</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>以前のデプロイが中断されています。先に復元してください。もう一方のタブで「このコンピューター」を選びます</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1 (URL 指定)</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 の %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>未テストの接続 %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>テスト中 (%1 / %2)。作業を続けられます。</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>%1 のテスト以降に変更されました</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>%1 に中止しました。%2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>%1 にテスト、所要時間 %2。%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>失敗した接続 %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 が 2 回あります</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>「%1」という役割はありません</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>役割</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>スキップ</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>列 %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>合格</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失敗</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>スキップ</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>未テスト: 中止</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>待機中</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>%n 個のデータベースを作成...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>設定をコピー</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%2 %1 件</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>同様のものがほか %1 件</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 は製品パックとして使えません</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>製品パックの zip またはフォルダーを選択してください。なくても続行できます。</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>bin/version.txt で判別しました。%1。</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>このパックはどのバージョンですか?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>ファイルが複数のバージョンに一致します。</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>%1 個を超えるノードになります</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>数値がありません</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>範囲の終わりがありません</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>範囲の終わりが始まりより前です: %1 は %2 より小さい値です</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>「]」に対応する開き括弧がありません</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>「[」が閉じられていません</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>ログ未選択</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>サーバーのログではない</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>読み取り不可</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>起動中</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>起動済み</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>参加済み</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>読み取り済み</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>読み取り中</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>どのログも読み取れません</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 にサーバーの行がありません。</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>未起動</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>ノードを起動してください。他のホストで動いている場合は、ログのコピーを選ぶか、ここにドロップします。</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>ログの場所が分かりません</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>各ノードの wso2carbon.log を選ぶか、ファイルをここにドロップしてください。</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>不足: %1。</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>ノードは起動しています</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>ノードはまだ起動していません</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>全 %1 ノードが 1 つのクラスターにいます</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>同じクラスターにいるノードはまだありません</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>検証するものはまだありません</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>プランにノードがありません。</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>ログを読み取り中</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>%1 のログを読み取り中</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>作業を続けられます。ページを離れると読み取りを中止します。</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>まだ何も読み取っていません</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>1 つのはずのクラスターが複数あります</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>ログが選択されていません</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>起動したノードはまだありません</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>クラスターにエラーが %n 件あります</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>問題のあるものを先に表示しています。</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>起動済み</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>参加 %1 / %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1、警告 %n 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>このページを開いている間、ログを追跡します。</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>ログに問題はありません。このページを開いている間、ログを追跡します。</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>ノードの起動に失敗しました</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>起動に失敗</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%1 ノード中 %n ノードがクラスターにいません</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>不足 %n / %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>これまでに %2 ノード中 %1 ノードが参加しました</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>未検証</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>複数のクラスター</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>起動に失敗</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>ノードからログをコピーできませんでした</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>クラスター外</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8161,113 +8630,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>変更あり</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>合格</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失敗</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>スキップ</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>未テスト: 中止</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>テスト中</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>待機中</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>%n 個のデータベースを作成...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>設定をコピー</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%2 %1 件</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>同様のものがほか %1 件</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>未テストの接続 %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>テスト中 (%1 / %2)。作業を続けられます。</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>%1 のテスト以降に変更されました</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>%1 に中止しました。%2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>%1 にテスト、所要時間 %2。%3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>失敗した接続 %n 件</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1 (URL 指定)</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 と %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%2 の %1</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8340,47 +8702,6 @@ before: %2</source>
     <message>
         <source>move of a database</source>
         <translation>データベースの移動</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>あり</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>空</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>テーブル %n 個</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>変更あり</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>テスト中</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>未作成</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%2 個中 %1 個が未作成</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>すべてあり</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>未テスト</translation>
     </message>
 </context>
 <context>
@@ -9077,59 +9398,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>今日 %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>昨日 %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>今日 %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>昨日 %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>復元</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>%1 より前のファイルに復元</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>最初のデプロイ</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>ノードバンドルでデプロイ</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>このコンピューターにデプロイ</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>このコンピューターにデプロイ: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>SSH 経由で %n ノードにデプロイ</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>以前のデプロイが中断されています。先に復元してください。もう一方のタブで「このコンピューター」を選びます</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9577,228 +9845,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 ほか %2 件</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>ログ未選択</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>ログはまだなし</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>サーバーのログではない</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>読み取り不可</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>起動中</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>起動済み</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>参加済み</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>読み取り済み</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>待機中</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>読み取り中</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>どのログも読み取れません</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 にサーバーの行がありません。</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>未起動</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>ノードを起動してください。他のホストで動いている場合は、ログのコピーを選ぶか、ここにドロップします。</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>ログの場所が分かりません</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>各ノードの wso2carbon.log を選ぶか、ファイルをここにドロップしてください。</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>不足: %1。</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>ノードは起動しています</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>ノードはまだ起動していません</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>全 %1 ノードが 1 つのクラスターにいます</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>同じクラスターにいるノードはまだありません</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>検証するものはまだありません</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>プランにノードがありません。</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>ログを読み取り中</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>%1 のログを読み取り中</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>作業を続けられます。ページを離れると読み取りを中止します。</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>まだ何も読み取っていません</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>1 つのはずのクラスターが複数あります</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>ログが選択されていません</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>起動したノードはまだありません</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>クラスターにエラーが %n 件あります</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>問題のあるものを先に表示しています。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>エラー %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>起動済み</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>参加 %1 / %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1、警告 %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>このページを開いている間、ログを追跡します。</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>ログに問題はありません。このページを開いている間、ログを追跡します。</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>ノードの起動に失敗しました</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>起動に失敗</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%1 ノード中 %n ノードがクラスターにいません</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>不足 %n / %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>これまでに %2 ノード中 %1 ノードが参加しました</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>未検証</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>複数のクラスター</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>起動に失敗</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>ノードからログをコピーできませんでした</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>クラスター外</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10193,37 +10239,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 は製品パックとして使えません</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 がありません</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>製品パックの zip またはフォルダーを選択してください。なくても続行できます。</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 には対応していません</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>bin/version.txt で判別しました。%1。</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>このパックはどのバージョンですか?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>ファイルが複数のバージョンに一致します。</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10356,29 +10371,6 @@ before: %2</source>
     <message>
         <source>If a node exists:</source>
         <translation>ノードがすでにある場合:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 が 2 回あります</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>「%1」という役割はありません</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>役割</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>スキップ</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>列 %1</translation>
     </message>
 </context>
 <context>
@@ -10561,37 +10553,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>%1 個を超えるノードになります</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>数値がありません</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>「%1」は数値ではありません</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>範囲の終わりがありません</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>範囲の終わりが始まりより前です: %1 は %2 より小さい値です</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>「]」に対応する開き括弧がありません</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>「[」が閉じられていません</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10682,21 +10643,6 @@ before: %2</source>
     <message>
         <source>Sign in</source>
         <translation>サインイン</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>今日 %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>昨日</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>読み取れません</translation>
     </message>
 </context>
 <context>
@@ -11527,49 +11473,6 @@ before: %2</source>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>%1 件すべてコピー(&amp;C)</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>エラー %n 件</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>警告 %n 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>完了</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>エラー</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>実行中</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>ロック中</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>不要</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>未表示</translation>
     </message>
 </context>
 <context>

@@ -7426,6 +7426,486 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Inicie os outros nós deste papel. Se já estiverem em execução, reinicie este</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>hoje %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>ontem</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>existe</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>está vazio</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>tem %n tabela</numerusform>
+            <numerusform>tem %n tabelas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>alterado depois</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>testando</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>ainda não existe</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%1 de %2 ainda não existem</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>todos existem</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n erro</numerusform>
+            <numerusform>%n erros</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n aviso</numerusform>
+            <numerusform>%n avisos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>completo</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>em execução</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>bloqueado</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>desnecessário</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>não visitado</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>Hoje, %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>Ontem, %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>hoje, %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>ontem, %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>Restaurado</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>Restaurados os arquivos anteriores a %1</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>Primeira implantação</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>Implantado com bundles de nó</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>Implantado neste computador</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>Implantado neste computador: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>Implantado por SSH em %n nó</numerusform>
+            <numerusform>Implantado por SSH em %n nós</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>Uma implantação anterior foi interrompida. Restaure-a primeiro: escolha &quot;Neste computador&quot; na outra aba</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1 pela URL</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 em %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n conexão não testada</numerusform>
+            <numerusform>%n conexões não testadas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>Testando, %1 de %2. Você pode continuar trabalhando.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>Alterado desde o teste (%1)</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>Interrompido (%1). %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>Testado (%1) em %2. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n conexão falhou</numerusform>
+            <numerusform>%n conexões falharam</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 aparece duas vezes</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>“%1” não é um papel</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>Papéis</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Ignorar</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>coluna %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>aprovado</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>com aviso</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>falhou</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>ignorado</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>não testado: interrompido</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>aguardando</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>Criar %n banco de dados...</numerusform>
+            <numerusform>Criar %n bancos de dados...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>Copiar configuração</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>mais %1 como este</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 não pode ser usado como pacote do produto</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>Escolha o zip ou a pasta do pacote do produto. Você pode continuar sem ele.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>Reconhecido por bin/version.txt. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>Qual é a versão deste pacote?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>Seus arquivos correspondem a várias versões.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>Isto representa mais de %1 nós</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>Falta um número</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>O intervalo não tem fim</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>O intervalo termina antes de começar: %1 é menor que %2</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>O colchete “]” não foi aberto</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>O colchete “[” não foi fechado</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>nenhum log escolhido</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>não é log de servidor</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>ilegível</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>iniciando</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>iniciado</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>entrou</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>lido</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>lendo</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>Nenhum log pode ser lido</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 não contém nenhuma linha de um servidor.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>Ainda não iniciado</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>Inicie os nós. Se eles rodam em outros hosts, escolha cópias dos logs ou solte-as aqui.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>Nenhum log é conhecido</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>Escolha o wso2carbon.log de cada nó ou solte os arquivos aqui.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>Faltam: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>O nó iniciou</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>O nó ainda não iniciou</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>Todos os %1 nós estão em um só cluster</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>Ainda não há dois nós no mesmo cluster</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>Ainda não há o que verificar</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>O plano não tem nós.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>Lendo os logs</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>Lendo o log de %1</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>Você pode continuar trabalhando. Sair da página interrompe a leitura.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>Nada foi lido ainda</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>Mais de um cluster, onde deveria haver um só</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>Nenhum log escolhido</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>Nenhum nó iniciou ainda</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>%n erro no cluster</numerusform>
+            <numerusform>%n erros no cluster</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>O que está errado aparece primeiro.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>Iniciado</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%1 de %2 entraram</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, %n aviso</numerusform>
+            <numerusform>%1, %n avisos</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>Os logs são acompanhados enquanto esta página está aberta.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>Os logs não mostram nada de errado. Eles são acompanhados enquanto esta página está aberta.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>O nó falhou ao iniciar</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>Falha ao iniciar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%n de %1 nós não está no cluster</numerusform>
+            <numerusform>%n de %1 nós não estão no cluster</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>Falta %n de %1</numerusform>
+            <numerusform>Faltam %n de %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>%1 de %2 entraram até agora</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Ainda não verificado</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>Mais de um cluster</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>falha ao iniciar</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>Não foi possível copiar os logs dos nós</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>fora do cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8182,116 +8662,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>alterado depois</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>aprovado</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>com aviso</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>falhou</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>ignorado</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>não testado: interrompido</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>testando</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>aguardando</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>Criar %n banco de dados...</numerusform>
-            <numerusform>Criar %n bancos de dados...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>Copiar configuração</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>mais %1 como este</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n conexão não testada</numerusform>
-            <numerusform>%n conexões não testadas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>Testando, %1 de %2. Você pode continuar trabalhando.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>Alterado desde o teste (%1)</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>Interrompido (%1). %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>Testado (%1) em %2. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n conexão falhou</numerusform>
-            <numerusform>%n conexões falharam</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1 pela URL</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 e %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%1 em %2</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8364,48 +8734,6 @@ antes: %2</translation>
     <message>
         <source>move of a database</source>
         <translation>mudança de um banco de dados</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>existe</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>está vazio</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>tem %n tabela</numerusform>
-            <numerusform>tem %n tabelas</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>alterado depois</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>testando</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>ainda não existe</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%1 de %2 ainda não existem</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>todos existem</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>não testado</translation>
     </message>
 </context>
 <context>
@@ -9110,60 +9438,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>Hoje, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>Ontem, %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>hoje, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>ontem, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>Restaurado</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>Restaurados os arquivos anteriores a %1</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>Primeira implantação</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>Implantado com bundles de nó</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>Implantado neste computador</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>Implantado neste computador: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>Implantado por SSH em %n nó</numerusform>
-            <numerusform>Implantado por SSH em %n nós</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>Uma implantação anterior foi interrompida. Restaure-a primeiro: escolha &quot;Neste computador&quot; na outra aba</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9626,233 +9900,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 e mais %2</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>nenhum log escolhido</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>ainda sem log</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>não é log de servidor</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>ilegível</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>parado</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>iniciando</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>iniciado</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>entrou</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>lido</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>aguardando</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>lendo</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>Nenhum log pode ser lido</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 não contém nenhuma linha de um servidor.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>Ainda não iniciado</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>Inicie os nós. Se eles rodam em outros hosts, escolha cópias dos logs ou solte-as aqui.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>Nenhum log é conhecido</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>Escolha o wso2carbon.log de cada nó ou solte os arquivos aqui.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>Faltam: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>O nó iniciou</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>O nó ainda não iniciou</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>Todos os %1 nós estão em um só cluster</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>Ainda não há dois nós no mesmo cluster</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>Ainda não há o que verificar</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>O plano não tem nós.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>Lendo os logs</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>Lendo o log de %1</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>Você pode continuar trabalhando. Sair da página interrompe a leitura.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>Nada foi lido ainda</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>Mais de um cluster, onde deveria haver um só</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>Nenhum log escolhido</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>Nenhum nó iniciou ainda</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>%n erro no cluster</numerusform>
-            <numerusform>%n erros no cluster</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>O que está errado aparece primeiro.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n erro</numerusform>
-            <numerusform>%n erros</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>Iniciado</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 de %2 entraram</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n aviso</numerusform>
-            <numerusform>%1, %n avisos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>Os logs são acompanhados enquanto esta página está aberta.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>Os logs não mostram nada de errado. Eles são acompanhados enquanto esta página está aberta.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>O nó falhou ao iniciar</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>Falha ao iniciar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%n de %1 nós não está no cluster</numerusform>
-            <numerusform>%n de %1 nós não estão no cluster</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>Falta %n de %1</numerusform>
-            <numerusform>Faltam %n de %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>%1 de %2 entraram até agora</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>Ainda não verificado</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>Mais de um cluster</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>falha ao iniciar</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>Não foi possível copiar os logs dos nós</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>fora do cluster</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10260,37 +10307,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 não pode ser usado como pacote do produto</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 não existe</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>Escolha o zip ou a pasta do pacote do produto. Você pode continuar sem ele.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 não é compatível</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>Reconhecido por bin/version.txt. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>Qual é a versão deste pacote?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>Seus arquivos correspondem a várias versões.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10426,29 +10442,6 @@ antes: %2</translation>
     <message>
         <source>If a node exists:</source>
         <translation>Onde já há um nó:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 aparece duas vezes</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>“%1” não é um papel</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>Papéis</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>Ignorar</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>coluna %1</translation>
     </message>
 </context>
 <context>
@@ -10631,37 +10624,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>Isto representa mais de %1 nós</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>Falta um número</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” não é um número</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>O intervalo não tem fim</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>O intervalo termina antes de começar: %1 é menor que %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>O colchete “]” não foi aberto</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>O colchete “[” não foi fechado</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10755,21 +10717,6 @@ antes: %2</translation>
     <message>
         <source>Sign in</source>
         <translation>Autenticar-se</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>hoje %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>ontem</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>não pode ser lido</translation>
     </message>
 </context>
 <context>
@@ -11613,51 +11560,6 @@ antes: %2</translation>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>&amp;Copiar todos os %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n erro</numerusform>
-            <numerusform>%n erros</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n aviso</numerusform>
-            <numerusform>%n avisos</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>completo</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>aviso</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>erro</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>em execução</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>bloqueado</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>desnecessário</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>não visitado</translation>
     </message>
 </context>
 <context>

@@ -7426,6 +7426,486 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>මෙම භූමිකාවේ අනෙක් නෝඩ ආරම්භ කරන්න. ඒවා ක්‍රියාත්මක නම්, මෙය නැවත ආරම්භ කරන්න</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>අද %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>ඊයේ</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>ඇත</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>හිස් ය</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>වගු %nක් ඇත</numerusform>
+            <numerusform>වගු %nක් ඇත</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>පසුව වෙනස් විය</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>පරීක්ෂා වෙමින්</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>තවම නැත</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%2න් %1ක් තවම නැත</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>සියල්ල ඇත</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>දෝෂ %nක්</numerusform>
+            <numerusform>දෝෂ %nක්</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>අනතුරු ඇඟවීම් %nක්</numerusform>
+            <numerusform>අනතුරු ඇඟවීම් %nක්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>සම්පූර්ණයි</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>ධාවනය වෙමින්</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>අගුළු දමා ඇත</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>අවශ්‍ය නැත</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>තවම බලා නැත</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>අද, %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>ඊයේ, %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>අද, %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>ඊයේ, %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>ප්‍රතිසාධනය විය</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>%1 ට පෙර ගොනු වෙත ප්‍රතිසාධනය විය</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>පළමු යෙදවීම</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>නෝඩ බන්ඩල මගින් යොදවන ලදී</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>මෙම පරිගණකයේ යොදවන ලදී</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>මෙම පරිගණකයේ යොදවන ලදී: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>SSH හරහා නෝඩ %nකට යොදවන ලදී</numerusform>
+            <numerusform>SSH හරහා නෝඩ %nකට යොදවන ලදී</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>පෙර යෙදවීමක් බාධා විය. පළමුව එය ප්‍රතිසාධනය කරන්න: අනෙක් ටැබයේ “මෙම පරිගණකයේ” තෝරන්න</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1, URL එක අනුව</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 හි %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>සම්බන්ධතා %nක් පරීක්ෂා කර නැත</numerusform>
+            <numerusform>සම්බන්ධතා %nක් පරීක්ෂා කර නැත</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>පරීක්ෂා වෙමින්, %2න් %1. ඔබට දිගටම වැඩ කළ හැක.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>%1 ට කළ පරීක්ෂාවෙන් පසු වෙනස් වී ඇත</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>%1 ට නැවැත්විණි. %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>%1 ට %2 කින් පරීක්ෂා විය. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>සම්බන්ධතා %nක් අසාර්ථකයි</numerusform>
+            <numerusform>සම්බන්ධතා %nක් අසාර්ථකයි</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 දෙවරක් ඇත</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>“%1” භූමිකාවක් නොවේ</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>භූමිකා</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>මඟහරින්න</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>%1 වන තීරුව</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>සමත්</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>අනතුරු ඇඟවීම්</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>අසාර්ථක</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>මඟහැර ඇත</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>පරීක්ෂා නොවීය: නැවැත්විණි</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>රැඳී සිටී</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>දත්ත සමුදා %nක් සාදන්න...</numerusform>
+            <numerusform>දත්ත සමුදා %nක් සාදන්න...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>සැකසුම පිටපත් කරන්න</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>මෙවැනි තවත් %1ක්</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>මි.තත්. %1</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 නිෂ්පාදන ඇසුරුමක් ලෙස භාවිත කළ නොහැක</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>නිෂ්පාදන ඇසුරුමේ zip හෝ ෆෝල්ඩරය තෝරන්න. එය නැතිව ද ඉදිරියට යා හැක.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>bin/version.txt මගින් හඳුනාගන්නා ලදී. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>මෙම ඇසුරුම කුමන අනුවාදයද?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>එහි ගොනු අනුවාද කිහිපයකට ගැළපේ.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>මෙයින් දැක්වෙන්නේ නෝඩ %1කට වඩා වැඩි ගණනකි</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>අංකයක් අඩුය</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>පරාසයේ අවසානයක් නැත</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>පරාසය ආරම්භයට පෙර අවසන් වේ: %1, %2 ට වඩා අඩුය</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>“]” වරහනට ආරම්භයක් නැත</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>“[” වරහන වසා නැත</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>ලොගයක් තෝරා නැත</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>සේවාදායක ලොගයක් නොවේ</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>කියවිය නොහැක</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>ආරම්භ වෙමින්</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>ආරම්භ විය</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>එක් විය</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>කියවිණි</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>කියවමින්</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%2න් %1</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>කිසිදු ලොගයක් කියවිය නොහැක</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 හි සේවාදායකයක පේළි කිසිවක් නැත.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>තවම ආරම්භ කර නැත</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>නෝඩ ආරම්භ කරන්න. ඒවා වෙනත් ධාරකවල ධාවනය වේ නම්, ලොගවල පිටපත් තෝරන්න, නැතහොත් මෙහි දමන්න.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>කිසිදු ලොගයක් නොදනී</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>එක් එක් නෝඩයේ wso2carbon.log තෝරන්න, නැතහොත් ගොනු මෙහි අතහරින්න.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>අඩු: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>නෝඩය ආරම්භ වී ඇත</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>නෝඩය තවම ආරම්භ වී නැත</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>නෝඩ %1ම එකම පොකුරේ ඇත</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>තවම කිසිදු නෝඩ දෙකක් එකම පොකුරේ නැත</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>තවම සත්‍යාපනය කිරීමට කිසිවක් නැත</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>සැලැස්මේ නෝඩ නැත.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>ලොග කියවමින්</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>%1 හි ලොගය කියවමින්</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>ඔබට දිගටම වැඩ කළ හැක. පිටුවෙන් ඉවත් වුවහොත් කියවීම නවතී.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>තවම කිසිවක් කියවා නැත</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>අදහස් කළේ එක් පොකුරකි, එහෙත් එකකට වඩා ඇත</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>ලොගයක් තෝරා නැත</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>තවම කිසිදු නෝඩයක් ආරම්භ වී නැත</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>පොකුරේ දෝෂ %nක්</numerusform>
+            <numerusform>පොකුරේ දෝෂ %nක්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>වැරදි දේ මුලින්ම ඇත.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>ආරම්භ විය</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%2න් %1ක් එක් විය</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, අනතුරු ඇඟවීම් %nක්</numerusform>
+            <numerusform>%1, අනතුරු ඇඟවීම් %nක්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>මෙම පිටුව විවෘතව ඇති තාක් ලොග නිරීක්ෂණය කෙරේ.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>ලොගවල වැරදි කිසිවක් නොපෙන්වයි. මෙම පිටුව විවෘතව ඇති තාක් ඒවා නිරීක්ෂණය කෙරේ.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>නෝඩය ඇරඹීම අසාර්ථක විය</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>ඇරඹීම අසාර්ථකයි</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>නෝඩ %1න් %nක් පොකුරේ නැත</numerusform>
+            <numerusform>නෝඩ %1න් %nක් පොකුරේ නැත</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>%1න් %nක් අඩුය</numerusform>
+            <numerusform>%1න් %nක් අඩුය</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>මෙතෙක් %2න් %1ක් එක් වී ඇත</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>තවම සත්‍යාපනය කර නැත</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>පොකුරු එකකට වඩා ඇත</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>ඇරඹීම අසාර්ථකයි</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>නෝඩවලින් ලොග් පිටපත් කළ නොහැකි විය</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>පොකුරේ නැත</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8182,116 +8662,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>පසුව වෙනස් විය</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>සමත්</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>අනතුරු ඇඟවීම්</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>අසාර්ථක</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>මඟහැර ඇත</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>පරීක්ෂා නොවීය: නැවැත්විණි</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>පරීක්ෂා වෙමින්</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>රැඳී සිටී</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>දත්ත සමුදා %nක් සාදන්න...</numerusform>
-            <numerusform>දත්ත සමුදා %nක් සාදන්න...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>සැකසුම පිටපත් කරන්න</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>මෙවැනි තවත් %1ක්</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>මි.තත්. %1</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>තත්. %1</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>සම්බන්ධතා %nක් පරීක්ෂා කර නැත</numerusform>
-            <numerusform>සම්බන්ධතා %nක් පරීක්ෂා කර නැත</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>පරීක්ෂා වෙමින්, %2න් %1. ඔබට දිගටම වැඩ කළ හැක.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>%1 ට කළ පරීක්ෂාවෙන් පසු වෙනස් වී ඇත</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>%1 ට නැවැත්විණි. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>%1 ට %2 කින් පරීක්ෂා විය. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>සම්බන්ධතා %nක් අසාර්ථකයි</numerusform>
-            <numerusform>සම්බන්ධතා %nක් අසාර්ථකයි</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1, URL එක අනුව</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 සහ %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%2 හි %1</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8364,48 +8734,6 @@ before: %2</source>
     <message>
         <source>move of a database</source>
         <translation>දත්ත සමුදායක් ගෙන යාම</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>ඇත</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>හිස් ය</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>වගු %nක් ඇත</numerusform>
-            <numerusform>වගු %nක් ඇත</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>පසුව වෙනස් විය</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>පරීක්ෂා වෙමින්</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>තවම නැත</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%2න් %1ක් තවම නැත</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>සියල්ල ඇත</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>පරීක්ෂා කර නැත</translation>
     </message>
 </context>
 <context>
@@ -9110,60 +9438,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>අද, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>ඊයේ, %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>අද, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>ඊයේ, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>ප්‍රතිසාධනය විය</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>%1 ට පෙර ගොනු වෙත ප්‍රතිසාධනය විය</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>පළමු යෙදවීම</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>නෝඩ බන්ඩල මගින් යොදවන ලදී</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>මෙම පරිගණකයේ යොදවන ලදී</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>මෙම පරිගණකයේ යොදවන ලදී: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>SSH හරහා නෝඩ %nකට යොදවන ලදී</numerusform>
-            <numerusform>SSH හරහා නෝඩ %nකට යොදවන ලදී</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>පෙර යෙදවීමක් බාධා විය. පළමුව එය ප්‍රතිසාධනය කරන්න: අනෙක් ටැබයේ “මෙම පරිගණකයේ” තෝරන්න</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9626,233 +9900,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 සහ තවත් %2ක්</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>ලොගයක් තෝරා නැත</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>තවම ලොගයක් නැත</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>සේවාදායක ලොගයක් නොවේ</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>කියවිය නොහැක</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>නවතා ඇත</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>ආරම්භ වෙමින්</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>ආරම්භ විය</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>එක් විය</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>කියවිණි</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>රැඳී සිටී</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>කියවමින්</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2න් %1</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>කිසිදු ලොගයක් කියවිය නොහැක</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 හි සේවාදායකයක පේළි කිසිවක් නැත.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>තවම ආරම්භ කර නැත</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>නෝඩ ආරම්භ කරන්න. ඒවා වෙනත් ධාරකවල ධාවනය වේ නම්, ලොගවල පිටපත් තෝරන්න, නැතහොත් මෙහි දමන්න.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>කිසිදු ලොගයක් නොදනී</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>එක් එක් නෝඩයේ wso2carbon.log තෝරන්න, නැතහොත් ගොනු මෙහි අතහරින්න.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>අඩු: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>නෝඩය ආරම්භ වී ඇත</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>නෝඩය තවම ආරම්භ වී නැත</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>නෝඩ %1ම එකම පොකුරේ ඇත</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>තවම කිසිදු නෝඩ දෙකක් එකම පොකුරේ නැත</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>තවම සත්‍යාපනය කිරීමට කිසිවක් නැත</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>සැලැස්මේ නෝඩ නැත.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>ලොග කියවමින්</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>%1 හි ලොගය කියවමින්</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>ඔබට දිගටම වැඩ කළ හැක. පිටුවෙන් ඉවත් වුවහොත් කියවීම නවතී.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>තවම කිසිවක් කියවා නැත</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>අදහස් කළේ එක් පොකුරකි, එහෙත් එකකට වඩා ඇත</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>ලොගයක් තෝරා නැත</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>තවම කිසිදු නෝඩයක් ආරම්භ වී නැත</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>පොකුරේ දෝෂ %nක්</numerusform>
-            <numerusform>පොකුරේ දෝෂ %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>වැරදි දේ මුලින්ම ඇත.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>දෝෂ %nක්</numerusform>
-            <numerusform>දෝෂ %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>ආරම්භ විය</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%2න් %1ක් එක් විය</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, අනතුරු ඇඟවීම් %nක්</numerusform>
-            <numerusform>%1, අනතුරු ඇඟවීම් %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>මෙම පිටුව විවෘතව ඇති තාක් ලොග නිරීක්ෂණය කෙරේ.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>ලොගවල වැරදි කිසිවක් නොපෙන්වයි. මෙම පිටුව විවෘතව ඇති තාක් ඒවා නිරීක්ෂණය කෙරේ.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>නෝඩය ඇරඹීම අසාර්ථක විය</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>ඇරඹීම අසාර්ථකයි</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>නෝඩ %1න් %nක් පොකුරේ නැත</numerusform>
-            <numerusform>නෝඩ %1න් %nක් පොකුරේ නැත</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>%1න් %nක් අඩුය</numerusform>
-            <numerusform>%1න් %nක් අඩුය</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>මෙතෙක් %2න් %1ක් එක් වී ඇත</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>තවම සත්‍යාපනය කර නැත</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>පොකුරු එකකට වඩා ඇත</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>ඇරඹීම අසාර්ථකයි</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>නෝඩවලින් ලොග් පිටපත් කළ නොහැකි විය</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>පොකුරේ නැත</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10260,37 +10307,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 නිෂ්පාදන ඇසුරුමක් ලෙස භාවිත කළ නොහැක</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 නොපවතී</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>නිෂ්පාදන ඇසුරුමේ zip හෝ ෆෝල්ඩරය තෝරන්න. එය නැතිව ද ඉදිරියට යා හැක.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1 සඳහා සහාය නැත</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>bin/version.txt මගින් හඳුනාගන්නා ලදී. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>මෙම ඇසුරුම කුමන අනුවාදයද?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>එහි ගොනු අනුවාද කිහිපයකට ගැළපේ.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10426,29 +10442,6 @@ before: %2</source>
     <message>
         <source>If a node exists:</source>
         <translation>නෝඩයක් දැනටමත් ඇති තැන:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 දෙවරක් ඇත</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>“%1” භූමිකාවක් නොවේ</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>භූමිකා</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>මඟහරින්න</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>%1 වන තීරුව</translation>
     </message>
 </context>
 <context>
@@ -10631,37 +10624,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>මෙයින් දැක්වෙන්නේ නෝඩ %1කට වඩා වැඩි ගණනකි</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>අංකයක් අඩුය</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” අංකයක් නොවේ</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>පරාසයේ අවසානයක් නැත</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>පරාසය ආරම්භයට පෙර අවසන් වේ: %1, %2 ට වඩා අඩුය</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>“]” වරහනට ආරම්භයක් නැත</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>“[” වරහන වසා නැත</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10755,21 +10717,6 @@ before: %2</source>
     <message>
         <source>Sign in</source>
         <translation>පුරනය වන්න</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>අද %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>ඊයේ</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>කියවිය නොහැක</translation>
     </message>
 </context>
 <context>
@@ -11613,51 +11560,6 @@ before: %2</source>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>සියල්ල පිටපත් කරන්න (%1)(&amp;C)</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>දෝෂ %nක්</numerusform>
-            <numerusform>දෝෂ %nක්</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>අනතුරු ඇඟවීම් %nක්</numerusform>
-            <numerusform>අනතුරු ඇඟවීම් %nක්</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>සම්පූර්ණයි</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>අනතුරු ඇඟවීම</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>දෝෂය</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>ධාවනය වෙමින්</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>අගුළු දමා ඇත</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>අවශ්‍ය නැත</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>තවම බලා නැත</translation>
     </message>
 </context>
 <context>

@@ -7426,6 +7426,486 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>இந்தப் பங்கின் மற்றக் கணுக்களைத் தொடங்கவும். அவை இயங்கினால், இதை மறுதொடக்கம் செய்யவும்</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>இன்று %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>நேற்று</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>உள்ளது</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>காலியாக உள்ளது</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>%n அட்டவணை உள்ளது</numerusform>
+            <numerusform>%n அட்டவணைகள் உள்ளன</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>பின்னர் மாறியது</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>சோதிக்கிறது</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>இன்னும் இல்லை</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%2-இல் %1 இன்னும் இல்லை</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>எல்லாம் உள்ளன</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n பிழை</numerusform>
+            <numerusform>%n பிழைகள்</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n எச்சரிக்கை</numerusform>
+            <numerusform>%n எச்சரிக்கைகள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>முடிந்தது</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>இயங்குகிறது</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>பூட்டியது</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>தேவையில்லை</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>பார்க்கவில்லை</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>இன்று, %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>நேற்று, %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>இன்று, %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>நேற்று, %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>மீட்டமைக்கப்பட்டது</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>%1-க்கு முந்தைய கோப்புகளுக்கு மீட்டமைக்கப்பட்டது</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>முதல் வரிசைப்படுத்தல்</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>கணுப் பொதிகளால் வரிசைப்படுத்தப்பட்டது</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>இந்தக் கணினியில் வரிசைப்படுத்தப்பட்டது</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>இந்தக் கணினியில் வரிசைப்படுத்தப்பட்டது: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>SSH வழியாக %n கணுவில் வரிசைப்படுத்தப்பட்டது</numerusform>
+            <numerusform>SSH வழியாக %n கணுக்களில் வரிசைப்படுத்தப்பட்டது</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>முந்தைய வரிசைப்படுத்தல் தடைபட்டது. முதலில் அதை மீட்டமைக்கவும்: மற்றத் தாவலில் “இந்தக் கணினியில்” என்பதைத் தேர்க</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1, அதன் URL மூலம்</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2-இல் %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n இணைப்பு சோதிக்கப்படவில்லை</numerusform>
+            <numerusform>%n இணைப்புகள் சோதிக்கப்படவில்லை</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>சோதிக்கிறது, %2-இல் %1. நீங்கள் தொடர்ந்து பணியாற்றலாம்.</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>%1-க்கு நடந்த சோதனைக்குப் பின் மாறியது</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>%1-க்கு நிறுத்தப்பட்டது. %2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>%1-க்கு %2-இல் சோதிக்கப்பட்டது. %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n இணைப்பு தோல்வி</numerusform>
+            <numerusform>%n இணைப்புகள் தோல்வி</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 இரண்டு முறை உள்ளது</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>“%1” ஒரு பங்கு அல்ல</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>பங்குகள்</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>தவிர்</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>நெடுவரிசை %1</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>வெற்றி</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>எச்சரிக்கை</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>தோல்வி</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>தவிர்க்கப்பட்டது</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>சோதிக்கவில்லை: நிறுத்தப்பட்டது</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>காத்திருக்கிறது</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>%n தரவுத்தளத்தை உருவாக்கு...</numerusform>
+            <numerusform>%n தரவுத்தளங்களை உருவாக்கு...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>அமைப்பை நகலெடு</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>இதுபோல் மேலும் %1</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 மி.வி.</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1-ஐ தயாரிப்புத் தொகுப்பாகப் பயன்படுத்த முடியாது</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>தயாரிப்புத் தொகுப்பின் zip அல்லது கோப்புறையைத் தேர்ந்தெடுக்கவும். அது இல்லாமலும் தொடரலாம்.</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>bin/version.txt மூலம் அறியப்பட்டது. %1.</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>இந்தத் தொகுப்பு எந்தப் பதிப்பு?</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>அதன் கோப்புகள் பல பதிப்புகளுக்குப் பொருந்துகின்றன.</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>இது %1-க்கும் மேற்பட்ட கணுக்களைக் குறிக்கிறது</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>ஓர் எண் விடுபட்டுள்ளது</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>வரம்புக்கு முடிவு இல்லை</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>வரம்பு தொடங்கும் முன்பே முடிகிறது: %1, %2-ஐ விடச் சிறியது</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>“]” அடைப்புக்குறிக்குத் தொடக்கம் இல்லை</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>“[” அடைப்புக்குறி மூடப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>பதிவு தேர்ந்தெடுக்கவில்லை</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>சேவையகத்தின் பதிவு அல்ல</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>படிக்க முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>தொடங்குகிறது</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>தொடங்கியது</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>சேர்ந்தது</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>படித்தது</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>படிக்கிறது</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%2-இல் %1</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>எந்தப் பதிவையும் படிக்க முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1-இல் சேவையகத்தின் வரி எதுவும் இல்லை.</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>இன்னும் தொடங்கவில்லை</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>கணுக்களைத் தொடங்கவும். அவை வேறு ஹோஸ்ட்களில் இயங்கினால், பதிவுகளின் நகல்களைத் தேர்ந்தெடுக்கவும் அல்லது இங்கே விடவும்.</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>பதிவு எதுவும் அறியப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>ஒவ்வொரு கணுவின் wso2carbon.log-ஐயும் தேர்ந்தெடுக்கவும், அல்லது கோப்புகளை இங்கே இழுத்து விடவும்.</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>இல்லாதவை: %1.</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>கணு தொடங்கிவிட்டது</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>கணு இன்னும் தொடங்கவில்லை</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>எல்லா %1 கணுக்களும் ஒரே கிளஸ்டரில் உள்ளன</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>எந்த இரு கணுக்களும் இன்னும் ஒரே கிளஸ்டரில் இல்லை</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>சரிபார்க்க இன்னும் எதுவுமில்லை</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>திட்டத்தில் கணுக்கள் இல்லை.</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>பதிவுகளைப் படிக்கிறது</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>%1-இன் பதிவைப் படிக்கிறது</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>நீங்கள் தொடர்ந்து பணியாற்றலாம். பக்கத்தை விட்டு நீங்கினால் படிப்பது நிற்கும்.</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>இன்னும் எதுவும் படிக்கப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>ஒன்று இருக்க வேண்டிய இடத்தில் பல கிளஸ்டர்கள் உள்ளன</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>பதிவு தேர்ந்தெடுக்கவில்லை</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>இன்னும் எந்தக் கணுவும் தொடங்கவில்லை</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>கிளஸ்டரில் %n பிழை</numerusform>
+            <numerusform>கிளஸ்டரில் %n பிழைகள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>தவறானவை முதலில் உள்ளன.</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>தொடங்கியது</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%2-இல் %1 சேர்ந்தன</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1, %n எச்சரிக்கை</numerusform>
+            <numerusform>%1, %n எச்சரிக்கைகள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>இந்தப் பக்கம் திறந்திருக்கும்வரை பதிவுகள் கண்காணிக்கப்படும்.</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>பதிவுகளில் தவறு எதுவும் இல்லை. இந்தப் பக்கம் திறந்திருக்கும்வரை அவை கண்காணிக்கப்படும்.</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>கணுவின் தொடக்கம் தோல்வியடைந்தது</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>தொடக்கம் தோல்வி</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%1 கணுக்களில் %n கிளஸ்டரில் இல்லை</numerusform>
+            <numerusform>%1 கணுக்களில் %n கிளஸ்டரில் இல்லை</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>%1-இல் %n இல்லை</numerusform>
+            <numerusform>%1-இல் %n இல்லை</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>இதுவரை %2-இல் %1 சேர்ந்துள்ளன</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>இன்னும் சரிபார்க்கவில்லை</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>பல கிளஸ்டர்கள்</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>தொடக்கம் தோல்வி</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>கணுக்களிலிருந்து பதிவுகளை நகலெடுக்க முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>கிளஸ்டரில் இல்லை</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8182,116 +8662,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>பின்னர் மாறியது</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>வெற்றி</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>எச்சரிக்கை</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>தோல்வி</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>தவிர்க்கப்பட்டது</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>சோதிக்கவில்லை: நிறுத்தப்பட்டது</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>சோதிக்கிறது</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>காத்திருக்கிறது</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>%n தரவுத்தளத்தை உருவாக்கு...</numerusform>
-            <numerusform>%n தரவுத்தளங்களை உருவாக்கு...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>அமைப்பை நகலெடு</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>இதுபோல் மேலும் %1</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 மி.வி.</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 வி.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n இணைப்பு சோதிக்கப்படவில்லை</numerusform>
-            <numerusform>%n இணைப்புகள் சோதிக்கப்படவில்லை</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>சோதிக்கிறது, %2-இல் %1. நீங்கள் தொடர்ந்து பணியாற்றலாம்.</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>%1-க்கு நடந்த சோதனைக்குப் பின் மாறியது</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>%1-க்கு நிறுத்தப்பட்டது. %2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>%1-க்கு %2-இல் சோதிக்கப்பட்டது. %3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n இணைப்பு தோல்வி</numerusform>
-            <numerusform>%n இணைப்புகள் தோல்வி</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1, அதன் URL மூலம்</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 மற்றும் %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%2-இல் %1</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8364,48 +8734,6 @@ before: %2</source>
     <message>
         <source>move of a database</source>
         <translation>தரவுத்தள நகர்த்தல்</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>உள்ளது</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>காலியாக உள்ளது</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>%n அட்டவணை உள்ளது</numerusform>
-            <numerusform>%n அட்டவணைகள் உள்ளன</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>பின்னர் மாறியது</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>சோதிக்கிறது</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>இன்னும் இல்லை</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%2-இல் %1 இன்னும் இல்லை</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>எல்லாம் உள்ளன</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>சோதிக்கவில்லை</translation>
     </message>
 </context>
 <context>
@@ -9110,60 +9438,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>இன்று, %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>நேற்று, %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>இன்று, %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>நேற்று, %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>மீட்டமைக்கப்பட்டது</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>%1-க்கு முந்தைய கோப்புகளுக்கு மீட்டமைக்கப்பட்டது</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>முதல் வரிசைப்படுத்தல்</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>கணுப் பொதிகளால் வரிசைப்படுத்தப்பட்டது</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>இந்தக் கணினியில் வரிசைப்படுத்தப்பட்டது</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>இந்தக் கணினியில் வரிசைப்படுத்தப்பட்டது: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>SSH வழியாக %n கணுவில் வரிசைப்படுத்தப்பட்டது</numerusform>
-            <numerusform>SSH வழியாக %n கணுக்களில் வரிசைப்படுத்தப்பட்டது</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>முந்தைய வரிசைப்படுத்தல் தடைபட்டது. முதலில் அதை மீட்டமைக்கவும்: மற்றத் தாவலில் “இந்தக் கணினியில்” என்பதைத் தேர்க</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9626,233 +9900,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1, மேலும் %2</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>பதிவு தேர்ந்தெடுக்கவில்லை</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>இன்னும் பதிவு இல்லை</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>சேவையகத்தின் பதிவு அல்ல</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>படிக்க முடியவில்லை</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>நின்றது</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>தொடங்குகிறது</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>தொடங்கியது</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>சேர்ந்தது</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>படித்தது</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>காத்திருக்கிறது</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>படிக்கிறது</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%2-இல் %1</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>எந்தப் பதிவையும் படிக்க முடியவில்லை</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1-இல் சேவையகத்தின் வரி எதுவும் இல்லை.</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>இன்னும் தொடங்கவில்லை</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>கணுக்களைத் தொடங்கவும். அவை வேறு ஹோஸ்ட்களில் இயங்கினால், பதிவுகளின் நகல்களைத் தேர்ந்தெடுக்கவும் அல்லது இங்கே விடவும்.</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>பதிவு எதுவும் அறியப்படவில்லை</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>ஒவ்வொரு கணுவின் wso2carbon.log-ஐயும் தேர்ந்தெடுக்கவும், அல்லது கோப்புகளை இங்கே இழுத்து விடவும்.</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>இல்லாதவை: %1.</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>கணு தொடங்கிவிட்டது</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>கணு இன்னும் தொடங்கவில்லை</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>எல்லா %1 கணுக்களும் ஒரே கிளஸ்டரில் உள்ளன</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>எந்த இரு கணுக்களும் இன்னும் ஒரே கிளஸ்டரில் இல்லை</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>சரிபார்க்க இன்னும் எதுவுமில்லை</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>திட்டத்தில் கணுக்கள் இல்லை.</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>பதிவுகளைப் படிக்கிறது</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>%1-இன் பதிவைப் படிக்கிறது</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>நீங்கள் தொடர்ந்து பணியாற்றலாம். பக்கத்தை விட்டு நீங்கினால் படிப்பது நிற்கும்.</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>இன்னும் எதுவும் படிக்கப்படவில்லை</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>ஒன்று இருக்க வேண்டிய இடத்தில் பல கிளஸ்டர்கள் உள்ளன</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>பதிவு தேர்ந்தெடுக்கவில்லை</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>இன்னும் எந்தக் கணுவும் தொடங்கவில்லை</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>கிளஸ்டரில் %n பிழை</numerusform>
-            <numerusform>கிளஸ்டரில் %n பிழைகள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>தவறானவை முதலில் உள்ளன.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n பிழை</numerusform>
-            <numerusform>%n பிழைகள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>தொடங்கியது</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%2-இல் %1 சேர்ந்தன</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1, %n எச்சரிக்கை</numerusform>
-            <numerusform>%1, %n எச்சரிக்கைகள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>இந்தப் பக்கம் திறந்திருக்கும்வரை பதிவுகள் கண்காணிக்கப்படும்.</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>பதிவுகளில் தவறு எதுவும் இல்லை. இந்தப் பக்கம் திறந்திருக்கும்வரை அவை கண்காணிக்கப்படும்.</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>கணுவின் தொடக்கம் தோல்வியடைந்தது</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>தொடக்கம் தோல்வி</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%1 கணுக்களில் %n கிளஸ்டரில் இல்லை</numerusform>
-            <numerusform>%1 கணுக்களில் %n கிளஸ்டரில் இல்லை</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>%1-இல் %n இல்லை</numerusform>
-            <numerusform>%1-இல் %n இல்லை</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>இதுவரை %2-இல் %1 சேர்ந்துள்ளன</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>இன்னும் சரிபார்க்கவில்லை</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>பல கிளஸ்டர்கள்</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>தொடக்கம் தோல்வி</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>கணுக்களிலிருந்து பதிவுகளை நகலெடுக்க முடியவில்லை</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>கிளஸ்டரில் இல்லை</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10260,37 +10307,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1-ஐ தயாரிப்புத் தொகுப்பாகப் பயன்படுத்த முடியாது</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>%1 இல்லை</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>தயாரிப்புத் தொகுப்பின் zip அல்லது கோப்புறையைத் தேர்ந்தெடுக்கவும். அது இல்லாமலும் தொடரலாம்.</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>%1-க்கு ஆதரவு இல்லை</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>bin/version.txt மூலம் அறியப்பட்டது. %1.</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>இந்தத் தொகுப்பு எந்தப் பதிப்பு?</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>அதன் கோப்புகள் பல பதிப்புகளுக்குப் பொருந்துகின்றன.</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10426,29 +10442,6 @@ before: %2</source>
     <message>
         <source>If a node exists:</source>
         <translation>ஒரு கணு ஏற்கெனவே உள்ள இடத்தில்:</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 இரண்டு முறை உள்ளது</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>“%1” ஒரு பங்கு அல்ல</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>பங்குகள்</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>தவிர்</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>நெடுவரிசை %1</translation>
     </message>
 </context>
 <context>
@@ -10631,37 +10624,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>இது %1-க்கும் மேற்பட்ட கணுக்களைக் குறிக்கிறது</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>ஓர் எண் விடுபட்டுள்ளது</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1” ஓர் எண் அல்ல</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>வரம்புக்கு முடிவு இல்லை</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>வரம்பு தொடங்கும் முன்பே முடிகிறது: %1, %2-ஐ விடச் சிறியது</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>“]” அடைப்புக்குறிக்குத் தொடக்கம் இல்லை</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>“[” அடைப்புக்குறி மூடப்படவில்லை</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10755,21 +10717,6 @@ before: %2</source>
     <message>
         <source>Sign in</source>
         <translation>உள்நுழை</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>இன்று %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>நேற்று</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>படிக்க முடியவில்லை</translation>
     </message>
 </context>
 <context>
@@ -11613,51 +11560,6 @@ before: %2</source>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>அனைத்தையும் (%1) நகலெடு(&amp;C)</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n பிழை</numerusform>
-            <numerusform>%n பிழைகள்</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n எச்சரிக்கை</numerusform>
-            <numerusform>%n எச்சரிக்கைகள்</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>முடிந்தது</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>எச்சரிக்கை</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>பிழை</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>இயங்குகிறது</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>பூட்டியது</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>தேவையில்லை</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>பார்க்கவில்லை</translation>
     </message>
 </context>
 <context>

@@ -7420,6 +7420,475 @@
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>请启动此角色的其他节点。如果它们已在运行，请重启此节点</translation>
     </message>
+    <message>
+        <source>today %1</source>
+        <translation>今天 %1</translation>
+    </message>
+    <message>
+        <source>yesterday</source>
+        <translation>昨天</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>已存在</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>为空</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n tables</source>
+        <translation>
+            <numerusform>有 %n 个表</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>test outdated</source>
+        <translation>之后有更改</translation>
+    </message>
+    <message>
+        <source>testing</source>
+        <translation>正在测试</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>尚不存在</translation>
+    </message>
+    <message>
+        <source>%1 of %2 missing</source>
+        <translation>%2 个中有 %1 个尚不存在</translation>
+    </message>
+    <message>
+        <source>all exist</source>
+        <translation>全部存在</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors</source>
+        <translation>
+            <numerusform>%n 个错误</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n warnings</source>
+        <translation>
+            <numerusform>%n 个警告</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>complete</source>
+        <translation>已完成</translation>
+    </message>
+    <message>
+        <source>running</source>
+        <translation>正在运行</translation>
+    </message>
+    <message>
+        <source>locked</source>
+        <translation>已锁定</translation>
+    </message>
+    <message>
+        <source>not needed</source>
+        <translation>不需要</translation>
+    </message>
+    <message>
+        <source>not visited</source>
+        <translation>未访问</translation>
+    </message>
+    <message>
+        <source>Today, %1</source>
+        <translation>今天 %1</translation>
+    </message>
+    <message>
+        <source>Yesterday, %1</source>
+        <translation>昨天 %1</translation>
+    </message>
+    <message>
+        <source>today, %1</source>
+        <translation>今天 %1</translation>
+    </message>
+    <message>
+        <source>yesterday, %1</source>
+        <translation>昨天 %1</translation>
+    </message>
+    <message>
+        <source>Restored</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>Restored to the files before %1</source>
+        <translation>已恢复为 %1 之前的文件</translation>
+    </message>
+    <message>
+        <source>First deployment</source>
+        <translation>首次部署</translation>
+    </message>
+    <message>
+        <source>Deployed with node bundles</source>
+        <translation>已用节点部署包部署</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer</source>
+        <translation>已部署到本机</translation>
+    </message>
+    <message>
+        <source>Deployed on this computer: %1</source>
+        <translation>已部署到本机：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Deployed to %n nodes over SSH</source>
+        <translation>
+            <numerusform>已通过 SSH 部署到 %n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
+        <translation>较早的部署已中断。请先恢复：在另一个标签页上选择“在本机上”</translation>
+    </message>
+    <message>
+        <source>%1 (custom URL)</source>
+        <translation>%1（通过 URL）</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 上的 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections not tested</source>
+        <translation>
+            <numerusform>%n 个连接未测试</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Testing %1 of %2. You can keep working.</source>
+        <translation>正在测试，%1 / %2。您可以继续工作。</translation>
+    </message>
+    <message>
+        <source>Changed since the test at %1</source>
+        <translation>在 %1 测试之后有更改</translation>
+    </message>
+    <message>
+        <source>Stopped at %1. %2</source>
+        <translation>已于 %1 停止。%2</translation>
+    </message>
+    <message>
+        <source>Tested at %1 in %2. %3</source>
+        <translation>已于 %1 测试，用时 %2。%3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n connections failed</source>
+        <translation>
+            <numerusform>%n 个连接失败</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Duplicate name: %1</source>
+        <translation>%1 重复出现</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a role</source>
+        <translation>“%1”不是角色</translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>第 %1 列</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <comment>a test</comment>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>warned</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message>
+        <source>not tested: stopped</source>
+        <translation>未测试：已停止</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>等待中</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %n databases...</source>
+        <translation>
+            <numerusform>创建 %n 个数据库...</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy setting</source>
+        <translation>复制设置</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 项%2</translation>
+    </message>
+    <message>
+        <source>%1 similar</source>
+        <translation>还有 %1 项类似结果</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid product pack</source>
+        <translation>%1 不能用作产品安装包</translation>
+    </message>
+    <message>
+        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
+        <translation>请选择产品安装包的 zip 或文件夹。没有它也可以继续。</translation>
+    </message>
+    <message>
+        <source>Detected from bin/version.txt. %1.</source>
+        <translation>根据 bin/version.txt 识别。%1。</translation>
+    </message>
+    <message>
+        <source>Which version is this pack?</source>
+        <translation>此安装包是哪个版本？</translation>
+    </message>
+    <message>
+        <source>Its files match several versions.</source>
+        <translation>其文件与多个版本匹配。</translation>
+    </message>
+    <message>
+        <source>The range has more than %1 nodes</source>
+        <translation>这表示的节点超过 %1 个</translation>
+    </message>
+    <message>
+        <source>A number is missing</source>
+        <translation>缺少数字</translation>
+    </message>
+    <message>
+        <source>The end of the range is missing</source>
+        <translation>范围没有终点</translation>
+    </message>
+    <message>
+        <source>The range ends before it begins: %1 is less than %2</source>
+        <translation>范围的终点在起点之前：%1 小于 %2</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;[&quot; is missing</source>
+        <translation>方括号“]”没有对应的起始括号</translation>
+    </message>
+    <message>
+        <source>The bracket &quot;]&quot; is missing</source>
+        <translation>方括号“[”未闭合</translation>
+    </message>
+    <message>
+        <source>no log chosen</source>
+        <translation>未选择日志</translation>
+    </message>
+    <message>
+        <source>not a server log</source>
+        <translation>不是服务器日志</translation>
+    </message>
+    <message>
+        <source>not readable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>正在启动</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <translation>已启动</translation>
+    </message>
+    <message>
+        <source>joined</source>
+        <translation>已加入</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>已读取</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>正在读取</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>a count</comment>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>  |  </source>
+        <comment>between two clusters</comment>
+        <translation>  |  </translation>
+    </message>
+    <message>
+        <source>Cannot read the logs</source>
+        <translation>没有可读取的日志</translation>
+    </message>
+    <message>
+        <source>%1 is not a server log.</source>
+        <translation>%1 中没有服务器的任何行。</translation>
+    </message>
+    <message>
+        <source>Not started</source>
+        <translation>尚未启动</translation>
+    </message>
+    <message>
+        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
+        <translation>请启动节点。如果它们在其他主机上运行，请选择其日志的副本，或拖放到此处。</translation>
+    </message>
+    <message>
+        <source>No logs found</source>
+        <translation>未找到任何日志的位置</translation>
+    </message>
+    <message>
+        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
+        <translation>请选择每个节点的 wso2carbon.log，或将文件拖放到此处。</translation>
+    </message>
+    <message>
+        <source>Missing: %1.</source>
+        <translation>缺少：%1。</translation>
+    </message>
+    <message>
+        <source>The node has started</source>
+        <translation>节点已启动</translation>
+    </message>
+    <message>
+        <source>The node has not started</source>
+        <translation>节点尚未启动</translation>
+    </message>
+    <message>
+        <source>All %1 nodes have joined the cluster</source>
+        <translation>全部 %1 个节点在同一集群中</translation>
+    </message>
+    <message>
+        <source>No nodes have joined yet</source>
+        <translation>尚无两个节点在同一集群中</translation>
+    </message>
+    <message>
+        <source>Nothing to verify</source>
+        <translation>尚无可验证的内容</translation>
+    </message>
+    <message>
+        <source>The plan has no nodes.</source>
+        <translation>计划中没有节点。</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>正在读取日志</translation>
+    </message>
+    <message>
+        <source>Reading the log of %1</source>
+        <translation>正在读取 %1 的日志</translation>
+    </message>
+    <message>
+        <source>You can keep working. Leaving this page stops reading.</source>
+        <translation>您可以继续工作。离开此页面会停止读取。</translation>
+    </message>
+    <message>
+        <source>Logs not read</source>
+        <translation>尚未读取任何内容</translation>
+    </message>
+    <message>
+        <source>The nodes form more than one cluster</source>
+        <translation>集群不止一个，而计划中只有一个</translation>
+    </message>
+    <message>
+        <source>No log chosen</source>
+        <translation>未选择日志</translation>
+    </message>
+    <message>
+        <source>No node has started</source>
+        <translation>尚无节点启动</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n errors in the cluster</source>
+        <translation>
+            <numerusform>集群中有 %n 个错误</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Errors are listed first.</source>
+        <translation>有问题的内容排在最前。</translation>
+    </message>
+    <message>
+        <source>Started</source>
+        <translation>已启动</translation>
+    </message>
+    <message>
+        <source>%1 of %2 joined</source>
+        <translation>%1 / %2 已加入</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %n warnings</source>
+        <translation>
+            <numerusform>%1，%n 个警告</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The logs are updated while this page is open.</source>
+        <translation>此页面打开期间会持续跟踪日志。</translation>
+    </message>
+    <message>
+        <source>No issues in the logs. They are updated while this page is open.</source>
+        <translation>日志中没有问题。此页面打开期间会持续跟踪日志。</translation>
+    </message>
+    <message>
+        <source>The node failed to start</source>
+        <translation>节点启动失败</translation>
+    </message>
+    <message>
+        <source>Failed to start</source>
+        <translation>启动失败</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 nodes have not joined the cluster</source>
+        <translation>
+            <numerusform>%1 个节点中有 %n 个不在集群中</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n of %1 missing</source>
+        <translation>
+            <numerusform>缺少 %n / %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 have joined so far</source>
+        <translation>目前 %2 个节点中有 %1 个已加入</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>尚未验证</translation>
+    </message>
+    <message>
+        <source>More than one cluster</source>
+        <translation>集群不止一个</translation>
+    </message>
+    <message>
+        <source>failed to start</source>
+        <translation>启动失败</translation>
+    </message>
+    <message>
+        <source>Cannot copy the logs from the nodes</source>
+        <translation>无法从节点复制日志</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>不在集群中</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8161,113 +8630,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::ConnectionRows</name>
-    <message>
-        <source>test outdated</source>
-        <translation>之后有更改</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>通过</translation>
-    </message>
-    <message>
-        <source>warned</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>失败</translation>
-    </message>
-    <message>
-        <source>skipped</source>
-        <translation>已跳过</translation>
-    </message>
-    <message>
-        <source>not tested: stopped</source>
-        <translation>未测试：已停止</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>正在测试</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
-    </message>
-    <message numerus="yes">
-        <source>Create %n databases...</source>
-        <translation>
-            <numerusform>创建 %n 个数据库...</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Copy setting</source>
-        <translation>复制设置</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 项%2</translation>
-    </message>
-    <message>
-        <source>%1 similar</source>
-        <translation>还有 %1 项类似结果</translation>
-    </message>
-    <message>
-        <source>%1 ms</source>
-        <translation>%1 毫秒</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-</context>
-<context>
-    <name>das::ConnectionStatus</name>
-    <message numerus="yes">
-        <source>%n connections not tested</source>
-        <translation>
-            <numerusform>%n 个连接未测试</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Testing %1 of %2. You can keep working.</source>
-        <translation>正在测试，%1 / %2。您可以继续工作。</translation>
-    </message>
-    <message>
-        <source>Changed since the test at %1</source>
-        <translation>在 %1 测试之后有更改</translation>
-    </message>
-    <message>
-        <source>Stopped at %1. %2</source>
-        <translation>已于 %1 停止。%2</translation>
-    </message>
-    <message>
-        <source>Tested at %1 in %2. %3</source>
-        <translation>已于 %1 测试，用时 %2。%3</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n connections failed</source>
-        <translation>
-            <numerusform>%n 个连接失败</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseEdits</name>
-    <message>
-        <source>%1 (custom URL)</source>
-        <translation>%1（通过 URL）</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 和 %2</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%2 上的 %1</translation>
-    </message>
-</context>
-<context>
     <name>das::DatabaseModel</name>
     <message>
         <source>change of a database name</source>
@@ -8340,47 +8702,6 @@ before: %2</source>
     <message>
         <source>move of a database</source>
         <translation>移动数据库</translation>
-    </message>
-</context>
-<context>
-    <name>das::DatabaseTests</name>
-    <message>
-        <source>exists</source>
-        <translation>已存在</translation>
-    </message>
-    <message>
-        <source>empty</source>
-        <translation>为空</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n tables</source>
-        <translation>
-            <numerusform>有 %n 个表</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>test outdated</source>
-        <translation>之后有更改</translation>
-    </message>
-    <message>
-        <source>testing</source>
-        <translation>正在测试</translation>
-    </message>
-    <message>
-        <source>missing</source>
-        <translation>尚不存在</translation>
-    </message>
-    <message>
-        <source>%1 of %2 missing</source>
-        <translation>%2 个中有 %1 个尚不存在</translation>
-    </message>
-    <message>
-        <source>all exist</source>
-        <translation>全部存在</translation>
-    </message>
-    <message>
-        <source>not tested</source>
-        <translation>未测试</translation>
     </message>
 </context>
 <context>
@@ -9077,59 +9398,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::FoundBackups</name>
-    <message>
-        <source>Today, %1</source>
-        <translation>今天 %1</translation>
-    </message>
-    <message>
-        <source>Yesterday, %1</source>
-        <translation>昨天 %1</translation>
-    </message>
-    <message>
-        <source>today, %1</source>
-        <translation>今天 %1</translation>
-    </message>
-    <message>
-        <source>yesterday, %1</source>
-        <translation>昨天 %1</translation>
-    </message>
-    <message>
-        <source>Restored</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>Restored to the files before %1</source>
-        <translation>已恢复为 %1 之前的文件</translation>
-    </message>
-    <message>
-        <source>First deployment</source>
-        <translation>首次部署</translation>
-    </message>
-    <message>
-        <source>Deployed with node bundles</source>
-        <translation>已用节点部署包部署</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer</source>
-        <translation>已部署到本机</translation>
-    </message>
-    <message>
-        <source>Deployed on this computer: %1</source>
-        <translation>已部署到本机：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deployed to %n nodes over SSH</source>
-        <translation>
-            <numerusform>已通过 SSH 部署到 %n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An earlier deployment was interrupted. Restore it first: choose &quot;On this computer&quot; on the other tab</source>
-        <translation>较早的部署已中断。请先恢复：在另一个标签页上选择“在本机上”</translation>
-    </message>
-</context>
-<context>
     <name>das::HomeRestore</name>
     <message>
         <source>and %1 more</source>
@@ -9577,228 +9845,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogRows</name>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 及另外 %2 个</translation>
-    </message>
-    <message>
-        <source>no log chosen</source>
-        <translation>未选择日志</translation>
-    </message>
-    <message>
-        <source>no log</source>
-        <translation>尚无日志</translation>
-    </message>
-    <message>
-        <source>not a server log</source>
-        <translation>不是服务器日志</translation>
-    </message>
-    <message>
-        <source>not readable</source>
-        <translation>无法读取</translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>已停止</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>正在启动</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <translation>已启动</translation>
-    </message>
-    <message>
-        <source>joined</source>
-        <translation>已加入</translation>
-    </message>
-    <message>
-        <source>read</source>
-        <translation>已读取</translation>
-    </message>
-    <message>
-        <source>waiting</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>正在读取</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>  |  </source>
-        <comment>between two clusters</comment>
-        <translation>  |  </translation>
-    </message>
-    <message>
-        <source>Cannot read the logs</source>
-        <translation>没有可读取的日志</translation>
-    </message>
-    <message>
-        <source>%1 is not a server log.</source>
-        <translation>%1 中没有服务器的任何行。</translation>
-    </message>
-    <message>
-        <source>Not started</source>
-        <translation>尚未启动</translation>
-    </message>
-    <message>
-        <source>Start the nodes. If they run on other hosts, choose copies of their logs, or drop them here.</source>
-        <translation>请启动节点。如果它们在其他主机上运行，请选择其日志的副本，或拖放到此处。</translation>
-    </message>
-    <message>
-        <source>No logs found</source>
-        <translation>未找到任何日志的位置</translation>
-    </message>
-    <message>
-        <source>Choose each node&apos;s wso2carbon.log, or drop the files here.</source>
-        <translation>请选择每个节点的 wso2carbon.log，或将文件拖放到此处。</translation>
-    </message>
-    <message>
-        <source>Missing: %1.</source>
-        <translation>缺少：%1。</translation>
-    </message>
-    <message>
-        <source>The node has started</source>
-        <translation>节点已启动</translation>
-    </message>
-    <message>
-        <source>The node has not started</source>
-        <translation>节点尚未启动</translation>
-    </message>
-    <message>
-        <source>All %1 nodes have joined the cluster</source>
-        <translation>全部 %1 个节点在同一集群中</translation>
-    </message>
-    <message>
-        <source>No nodes have joined yet</source>
-        <translation>尚无两个节点在同一集群中</translation>
-    </message>
-    <message>
-        <source>Nothing to verify</source>
-        <translation>尚无可验证的内容</translation>
-    </message>
-    <message>
-        <source>The plan has no nodes.</source>
-        <translation>计划中没有节点。</translation>
-    </message>
-    <message>
-        <source>Reading the logs</source>
-        <translation>正在读取日志</translation>
-    </message>
-    <message>
-        <source>Reading the log of %1</source>
-        <translation>正在读取 %1 的日志</translation>
-    </message>
-    <message>
-        <source>You can keep working. Leaving this page stops reading.</source>
-        <translation>您可以继续工作。离开此页面会停止读取。</translation>
-    </message>
-    <message>
-        <source>Logs not read</source>
-        <translation>尚未读取任何内容</translation>
-    </message>
-    <message>
-        <source>The nodes form more than one cluster</source>
-        <translation>集群不止一个，而计划中只有一个</translation>
-    </message>
-    <message>
-        <source>No log chosen</source>
-        <translation>未选择日志</translation>
-    </message>
-    <message>
-        <source>No node has started</source>
-        <translation>尚无节点启动</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors in the cluster</source>
-        <translation>
-            <numerusform>集群中有 %n 个错误</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Errors are listed first.</source>
-        <translation>有问题的内容排在最前。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n 个错误</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Started</source>
-        <translation>已启动</translation>
-    </message>
-    <message>
-        <source>%1 of %2 joined</source>
-        <translation>%1 / %2 已加入</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, %n warnings</source>
-        <translation>
-            <numerusform>%1，%n 个警告</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The logs are updated while this page is open.</source>
-        <translation>此页面打开期间会持续跟踪日志。</translation>
-    </message>
-    <message>
-        <source>No issues in the logs. They are updated while this page is open.</source>
-        <translation>日志中没有问题。此页面打开期间会持续跟踪日志。</translation>
-    </message>
-    <message>
-        <source>The node failed to start</source>
-        <translation>节点启动失败</translation>
-    </message>
-    <message>
-        <source>Failed to start</source>
-        <translation>启动失败</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 nodes have not joined the cluster</source>
-        <translation>
-            <numerusform>%1 个节点中有 %n 个不在集群中</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n of %1 missing</source>
-        <translation>
-            <numerusform>缺少 %n / %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 of %2 have joined so far</source>
-        <translation>目前 %2 个节点中有 %1 个已加入</translation>
-    </message>
-    <message>
-        <source>Not verified</source>
-        <translation>尚未验证</translation>
-    </message>
-    <message>
-        <source>More than one cluster</source>
-        <translation>集群不止一个</translation>
-    </message>
-    <message>
-        <source>failed to start</source>
-        <translation>启动失败</translation>
-    </message>
-    <message>
-        <source>Cannot copy the logs from the nodes</source>
-        <translation>无法从节点复制日志</translation>
-    </message>
-    <message>
-        <source>not in the cluster</source>
-        <translation>不在集群中</translation>
-    </message>
-</context>
-<context>
     <name>das::LogTableModel</name>
     <message>
         <source>Node</source>
@@ -10193,37 +10239,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::PackInspection</name>
-    <message>
-        <source>%1 is not a valid product pack</source>
-        <translation>%1 不能用作产品安装包</translation>
-    </message>
-    <message>
-        <source>%1 does not exist</source>
-        <translation>不存在 %1</translation>
-    </message>
-    <message>
-        <source>Choose the zip or folder of the product pack. You can continue without it.</source>
-        <translation>请选择产品安装包的 zip 或文件夹。没有它也可以继续。</translation>
-    </message>
-    <message>
-        <source>%1 is not supported</source>
-        <translation>不支持 %1</translation>
-    </message>
-    <message>
-        <source>Detected from bin/version.txt. %1.</source>
-        <translation>根据 bin/version.txt 识别。%1。</translation>
-    </message>
-    <message>
-        <source>Which version is this pack?</source>
-        <translation>此安装包是哪个版本？</translation>
-    </message>
-    <message>
-        <source>Its files match several versions.</source>
-        <translation>其文件与多个版本匹配。</translation>
-    </message>
-</context>
-<context>
     <name>das::PackView</name>
     <message>
         <source>Reading %1</source>
@@ -10356,29 +10371,6 @@ before: %2</source>
     <message>
         <source>If a node exists:</source>
         <translation>如果节点已存在：</translation>
-    </message>
-</context>
-<context>
-    <name>das::PastedNodes</name>
-    <message>
-        <source>Duplicate name: %1</source>
-        <translation>%1 重复出现</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a role</source>
-        <translation>“%1”不是角色</translation>
-    </message>
-    <message>
-        <source>Roles</source>
-        <translation>角色</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>跳过</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>第 %1 列</translation>
     </message>
 </context>
 <context>
@@ -10561,37 +10553,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RangeExpansion</name>
-    <message>
-        <source>The range has more than %1 nodes</source>
-        <translation>这表示的节点超过 %1 个</translation>
-    </message>
-    <message>
-        <source>A number is missing</source>
-        <translation>缺少数字</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a number</source>
-        <translation>“%1”不是数字</translation>
-    </message>
-    <message>
-        <source>The end of the range is missing</source>
-        <translation>范围没有终点</translation>
-    </message>
-    <message>
-        <source>The range ends before it begins: %1 is less than %2</source>
-        <translation>范围的终点在起点之前：%1 小于 %2</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;[&quot; is missing</source>
-        <translation>方括号“]”没有对应的起始括号</translation>
-    </message>
-    <message>
-        <source>The bracket &quot;]&quot; is missing</source>
-        <translation>方括号“[”未闭合</translation>
-    </message>
-</context>
-<context>
     <name>das::ReadClusterPopover</name>
     <message>
         <source>Import existing cluster</source>
@@ -10682,21 +10643,6 @@ before: %2</source>
     <message>
         <source>Sign in</source>
         <translation>登录</translation>
-    </message>
-</context>
-<context>
-    <name>das::RecentPlans</name>
-    <message>
-        <source>today %1</source>
-        <translation>今天 %1</translation>
-    </message>
-    <message>
-        <source>yesterday</source>
-        <translation>昨天</translation>
-    </message>
-    <message>
-        <source>cannot be read</source>
-        <translation>无法读取</translation>
     </message>
 </context>
 <context>
@@ -11527,49 +11473,6 @@ before: %2</source>
     <message>
         <source>&amp;Copy all %1</source>
         <translation>复制全部 %1 条(&amp;C)</translation>
-    </message>
-</context>
-<context>
-    <name>das::StepStatus</name>
-    <message numerus="yes">
-        <source>%n errors</source>
-        <translation>
-            <numerusform>%n 个错误</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n warnings</source>
-        <translation>
-            <numerusform>%n 个警告</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>complete</source>
-        <translation>已完成</translation>
-    </message>
-    <message>
-        <source>warning</source>
-        <translation>警告</translation>
-    </message>
-    <message>
-        <source>error</source>
-        <translation>错误</translation>
-    </message>
-    <message>
-        <source>running</source>
-        <translation>正在运行</translation>
-    </message>
-    <message>
-        <source>locked</source>
-        <translation>已锁定</translation>
-    </message>
-    <message>
-        <source>not needed</source>
-        <translation>不需要</translation>
-    </message>
-    <message>
-        <source>not visited</source>
-        <translation>未访问</translation>
     </message>
 </context>
 <context>

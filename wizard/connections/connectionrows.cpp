@@ -2,8 +2,8 @@
 
 #include "probe/probestate.h"
 #include "probe/services.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 #include <QLocale>
 
@@ -13,44 +13,40 @@ namespace das {
 
 namespace {
 
-struct ConnectionRowsTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::ConnectionRows)
-};
-
 /// What a row's icon is, and the word for it.
 void setLook(ConnectionRow &row, const QString &icon, const QString &word)
 {
     row.icon = row.isPale ? u"todo"_s : icon;
-    row.word = row.isPale ? ConnectionRowsTexts::tr("test outdated") : word;
+    row.word = row.isPale ? Text::tr("test outdated") : word;
 }
 
 void setStatus(ConnectionRow &row, ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Passed:
-        return setLook(row, u"ok"_s, ConnectionRowsTexts::tr("passed"));
+        return setLook(row, u"ok"_s, Text::tr("passed", "a test"));
     case ProbeStatus::Warned:
-        return setLook(row, u"warning"_s, ConnectionRowsTexts::tr("warned"));
+        return setLook(row, u"warning"_s, Text::tr("warned"));
     case ProbeStatus::Failed:
-        return setLook(row, u"error"_s, ConnectionRowsTexts::tr("failed"));
+        return setLook(row, u"error"_s, Text::tr("failed"));
     case ProbeStatus::Skipped:
         break;
     }
-    setLook(row, u"skipped"_s, ConnectionRowsTexts::tr("skipped"));
+    setLook(row, u"skipped"_s, Text::tr("skipped"));
 }
 
 /// A check without a report: it is being made, waits, or was given up.
 void setPending(ConnectionRow &row, TestState state, bool isNext)
 {
     if (state != TestState::Running) {
-        row.text = ConnectionRowsTexts::tr("not tested: stopped");
-        setLook(row, u"skipped"_s, ConnectionRowsTexts::tr("skipped"));
+        row.text = Text::tr("not tested: stopped");
+        setLook(row, u"skipped"_s, Text::tr("skipped"));
     } else if (isNext) {
-        row.text = ConnectionRowsTexts::tr("testing");
+        row.text = Text::tr("testing");
         row.icon = u"running"_s;
         row.word = row.text;
     } else {
-        row.text = ConnectionRowsTexts::tr("waiting");
+        row.text = Text::tr("waiting");
         row.icon = u"todo"_s;
         row.word = row.text;
     }
@@ -69,11 +65,11 @@ void setFix(ConnectionRow &row, const ProbeReport &report)
         report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
     if (!row.databases.isEmpty()) {
         row.fix = ConnectionFix::CreateDatabases;
-        row.fixLabel = ConnectionRowsTexts::tr("Create %n databases...", nullptr,
-                                               static_cast<int>(row.databases.size()));
+        row.fixLabel =
+            Text::tr("Create %n databases...", nullptr, static_cast<int>(row.databases.size()));
     } else if (connections > 0) {
         row.fix = ConnectionFix::CopySetting;
-        row.fixLabel = ConnectionRowsTexts::tr("Copy setting");
+        row.fixLabel = Text::tr("Copy setting");
         row.setting = u"max_connections = %1"_s.arg(connections);
     }
 }
@@ -187,8 +183,7 @@ QList<ConnectionRow> counted(const QList<ConnectionRow> &quiet)
         if (std::ranges::find(kinds, row.icon, &ConnectionRow::icon) != kinds.end())
             continue;
         const auto count = std::ranges::count(quiet, row.icon, &ConnectionRow::icon);
-        kinds.append(
-            rowOfRest(row, ConnectionRowsTexts::tr("%1 %2").arg(QString::number(count), row.word)));
+        kinds.append(rowOfRest(row, Text::tr("%1 %2").arg(QString::number(count), row.word)));
     }
     return kinds;
 }
@@ -206,8 +201,7 @@ QList<ConnectionRow> shortened(QList<ConnectionRow> rows, qsizetype most)
     const qsizetype shown = loud <= room ? loud : std::max<qsizetype>(1, room - 1);
     QList<ConnectionRow> kept = rows.first(shown);
     if (shown < loud)
-        kept.append(
-            rowOfRest(rows[shown], ConnectionRowsTexts::tr("%1 similar").arg(loud - shown)));
+        kept.append(rowOfRest(rows[shown], Text::tr("%1 similar").arg(loud - shown)));
     return kept + ends;
 }
 
@@ -249,9 +243,9 @@ QString durationText(std::chrono::milliseconds time)
 {
     constexpr int kSecond = 1000;
     if (time.count() < kSecond)
-        return ConnectionRowsTexts::tr("%1 ms").arg(time.count());
+        return Text::tr("%1 ms").arg(time.count());
     const double seconds = static_cast<double>(time.count()) / kSecond;
-    return ConnectionRowsTexts::tr("%1 s").arg(QLocale().toString(seconds, 'f', 1));
+    return Text::tr("%1 s").arg(QLocale().toString(seconds, 'f', 1));
 }
 
 QString probeTitle(const QString &probe)

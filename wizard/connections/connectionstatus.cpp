@@ -2,19 +2,11 @@
 
 #include "connections/connectionrows.h"
 #include "plan/databases.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QLocale>
 
 namespace das {
-
-namespace {
-
-struct ConnectionStatusTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::ConnectionStatus)
-};
-
-} // namespace
 
 QString passwordTitles(const ClusterPlan &plan, const QStringList &names)
 {
@@ -34,7 +26,7 @@ QString passwordTitles(const ClusterPlan &plan, const QStringList &names)
 
 QString failedTestsText(int count)
 {
-    return ConnectionStatusTexts::tr("%n connections failed", nullptr, count);
+    return Text::tr("%n connections failed", nullptr, count);
 }
 
 StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts)
@@ -52,9 +44,8 @@ StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts
 
 StepStatus withOpenTests(const StepStatus &own, const ConnectionCounts &counts)
 {
-    const StepStatus untested{
-        ConnectionStatusTexts::tr("%n connections not tested", nullptr, counts.notProved),
-        StepState::NotVisited};
+    const StepStatus untested{Text::tr("%n connections not tested", nullptr, counts.notProved),
+                              StepState::NotVisited};
     return withFailedTests(counts.notProved > 0 ? untested : own, counts);
 }
 
@@ -62,18 +53,15 @@ QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype a
                      const QString &untouched)
 {
     if (counts.running > 0)
-        return ConnectionStatusTexts::tr("Testing %1 of %2. You can keep working.")
-            .arg(done)
-            .arg(all);
+        return Text::tr("Testing %1 of %2. You can keep working.").arg(done).arg(all);
     if (!counts.testedAt.isValid())
         return {};
     const QString time = QLocale().toString(counts.testedAt.time(), u"HH:mm"_s);
     if (counts.isStale)
-        return ConnectionStatusTexts::tr("Changed since the test at %1").arg(time);
+        return Text::tr("Changed since the test at %1").arg(time);
     if (counts.stopped > 0)
-        return ConnectionStatusTexts::tr("Stopped at %1. %2").arg(time, untouched);
-    return ConnectionStatusTexts::tr("Tested at %1 in %2. %3")
-        .arg(time, durationText(counts.took), untouched);
+        return Text::tr("Stopped at %1. %2").arg(time, untouched);
+    return Text::tr("Tested at %1 in %2. %3").arg(time, durationText(counts.took), untouched);
 }
 
 } // namespace das

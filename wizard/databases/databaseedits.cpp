@@ -1,6 +1,7 @@
 #include "databases/databaseedits.h"
 
-#include <QCoreApplication>
+#include "support/text.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -8,10 +9,6 @@
 namespace das {
 
 namespace {
-
-struct DatabaseEditsTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::DatabaseEdits)
-};
 
 const QString kAnyDatabase = u"{database}"_s;
 
@@ -53,16 +50,15 @@ QString shortHost(const QString &name)
 QString connectionTitle(const DatabaseConnection &connection)
 {
     if (connection.host.isEmpty())
-        return connection.url.isEmpty()
-                   ? QString(connection.type->title)
-                   : DatabaseEditsTexts::tr("%1 (custom URL)").arg(connection.type->title);
+        return connection.url.isEmpty() ? QString(connection.type->title)
+                                        : Text::tr("%1 (custom URL)").arg(connection.type->title);
     QStringList hosts;
     for (const DatabaseHost &host : hostsOf(connection))
         hosts.append(shortHost(host.name));
     const QString last = hosts.takeLast();
     const QString all =
-        hosts.isEmpty() ? last : DatabaseEditsTexts::tr("%1 and %2").arg(hosts.join(u", "_s), last);
-    return DatabaseEditsTexts::tr("%1 on %2").arg(connection.type->title, all);
+        hosts.isEmpty() ? last : Text::tr("%1 and %2").arg(hosts.join(u", "_s), last);
+    return Text::tr("%1 on %2").arg(connection.type->title, all);
 }
 
 DatabaseConnection &connectionNamed(ClusterPlan &plan, const QString &name)

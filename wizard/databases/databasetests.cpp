@@ -3,8 +3,8 @@
 #include "connections/connectionrows.h"
 #include "databases/databaseedits.h"
 #include "plan/databaseservers.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QJsonArray>
 
 #include <algorithm>
@@ -12,10 +12,6 @@
 namespace das {
 
 namespace {
-
-struct DatabaseTestsTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::DatabaseTests)
-};
 
 const QString kMissing = u"missing"_s;
 const QString kCheck = u"databases"_s;
@@ -33,10 +29,9 @@ DatabaseState presentState(const ProbeReport &report, const QString &name)
 {
     const QJsonValue count = report.facts.value(u"tableCounts"_s).toObject().value(name);
     if (!count.isDouble())
-        return {u"ok"_s, DatabaseTestsTexts::tr("exists")};
-    return {u"ok"_s, count.toInt() == 0
-                         ? DatabaseTestsTexts::tr("empty")
-                         : DatabaseTestsTexts::tr("%n tables", nullptr, count.toInt())};
+        return {u"ok"_s, Text::tr("exists")};
+    return {u"ok"_s,
+            count.toInt() == 0 ? Text::tr("empty") : Text::tr("%n tables", nullptr, count.toInt())};
 }
 
 /// Whether the panel leaves that check to the table, or has nothing to say about it.
@@ -76,10 +71,10 @@ DatabaseState databaseState(const QList<ConnectionTest> &tests,
         if (test.task.where != where || test.state == TestState::Untested)
             continue;
         if (test.isStale)
-            return {u"todo"_s, DatabaseTestsTexts::tr("test outdated")};
+            return {u"todo"_s, Text::tr("test outdated")};
         const ProbeReport *report = databasesReport(test);
         if (report == nullptr && test.state == TestState::Running)
-            return {u"running"_s, DatabaseTestsTexts::tr("testing")};
+            return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
             continue; // another host of the server may have told
         const QStringList missing = namesIn(*report, kMissing);
@@ -90,13 +85,13 @@ DatabaseState databaseState(const QList<ConnectionTest> &tests,
             names, [&locked](const QString &name) { return locked.contains(name); });
         const QString icon = isLocked ? u"warning"_s : u"todo"_s;
         if (count == names.size())
-            return {icon, DatabaseTestsTexts::tr("missing")};
+            return {icon, Text::tr("missing")};
         if (count > 0)
-            return {icon, DatabaseTestsTexts::tr("%1 of %2 missing").arg(count).arg(names.size())};
+            return {icon, Text::tr("%1 of %2 missing").arg(count).arg(names.size())};
         return names.size() == 1 ? presentState(*report, names.first())
-                                 : DatabaseState{u"ok"_s, DatabaseTestsTexts::tr("all exist")};
+                                 : DatabaseState{u"ok"_s, Text::tr("all exist")};
     }
-    return {u"todo"_s, DatabaseTestsTexts::tr("not tested")};
+    return {u"todo"_s, Text::tr("not tested")};
 }
 
 QStringList databasesToCreate(const QList<ConnectionTest> &tests)

@@ -5,8 +5,8 @@
 #include "rollout/rolloutrecords.h"
 #include "steps/stepnames.h"
 #include "support/fileio.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -18,10 +18,6 @@ namespace das {
 
 namespace {
 
-struct FoundBackupsTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::FoundBackups)
-};
-
 QString dateText(const QDateTime &when)
 {
     return QLocale().toString(when, QLocale::ShortFormat);
@@ -32,8 +28,8 @@ QString whenText(const QDateTime &when)
 {
     const QString time = QLocale().toString(when.time(), QLocale::ShortFormat);
     const qint64 days = when.date().daysTo(QDate::currentDate());
-    return days == 0   ? FoundBackupsTexts::tr("Today, %1").arg(time)
-           : days == 1 ? FoundBackupsTexts::tr("Yesterday, %1").arg(time)
+    return days == 0   ? Text::tr("Today, %1").arg(time)
+           : days == 1 ? Text::tr("Yesterday, %1").arg(time)
                        : dateText(when);
 }
 
@@ -42,8 +38,8 @@ QString momentText(const QDateTime &when)
 {
     const QString time = QLocale().toString(when.time(), QLocale::ShortFormat);
     const qint64 days = when.date().daysTo(QDate::currentDate());
-    return days == 0   ? FoundBackupsTexts::tr("today, %1").arg(time)
-           : days == 1 ? FoundBackupsTexts::tr("yesterday, %1").arg(time)
+    return days == 0   ? Text::tr("today, %1").arg(time)
+           : days == 1 ? Text::tr("yesterday, %1").arg(time)
                        : dateText(when);
 }
 
@@ -93,22 +89,21 @@ QString whatWasWritten(qsizetype index, const QList<BackupTime> &times)
     const BackupSet &set = times[index].sets.first();
     if (!set.backTo.isEmpty()) {
         const auto to = std::ranges::find(times, set.backTo, &BackupTime::name);
-        return to == times.cend() ? FoundBackupsTexts::tr("Restored")
-                                  : FoundBackupsTexts::tr("Restored to the files before %1")
-                                        .arg(momentText(to->time));
+        return to == times.cend()
+                   ? Text::tr("Restored")
+                   : Text::tr("Restored to the files before %1").arg(momentText(to->time));
     }
     if (index + 1 == times.size())
-        return FoundBackupsTexts::tr("First deployment");
+        return Text::tr("First deployment");
     if (set.homes.isEmpty())
-        return FoundBackupsTexts::tr("Deployed with node bundles");
+        return Text::tr("Deployed with node bundles");
     const auto older =
         std::find_if(times.begin() + index + 1, times.end(),
                      [](const BackupTime &time) { return time.sets.first().backTo.isEmpty(); });
     const QString difference =
         older == times.end() ? QString() : differenceOf(planOf(*older), planOf(times[index]));
-    return difference.isEmpty()
-               ? FoundBackupsTexts::tr("Deployed on this computer")
-               : FoundBackupsTexts::tr("Deployed on this computer: %1").arg(difference);
+    return difference.isEmpty() ? Text::tr("Deployed on this computer")
+                                : Text::tr("Deployed on this computer: %1").arg(difference);
 }
 
 BackupHome homeOf(const NodePlan &node, const QList<RestoredFile> &files)
@@ -165,7 +160,7 @@ QList<BackupRow> rowsOf(const QList<RolloutRecord> &records)
         const QString difference = i + 1 == records.size()
                                        ? QString()
                                        : differenceOf(planOf(records[i + 1]), planOf(record));
-        const QString what = FoundBackupsTexts::tr("Deployed to %n nodes over SSH", nullptr, count);
+        const QString what = Text::tr("Deployed to %n nodes over SSH", nullptr, count);
         BackupRow row{.name = record.file,
                       .time = time,
                       .when = whenText(time),
@@ -212,10 +207,9 @@ FoundBackups findBackups(const ClusterPlan &plan, const QString &name)
     }
     const Result<QStringList> interrupted = interruptedHomes(homes);
     if (interrupted && !interrupted->isEmpty()) {
-        found.problem = {
-            FoundBackupsTexts::tr("An earlier deployment was interrupted. Restore it first: choose "
+        found.problem = {Text::tr("An earlier deployment was interrupted. Restore it first: choose "
                                   "\"On this computer\" on the other tab"),
-            interrupted->first()};
+                         interrupted->first()};
         return found;
     }
     const Result<QList<BackupTime>> times = backupTimes(homes);

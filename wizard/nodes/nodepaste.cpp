@@ -1,8 +1,8 @@
 #include "nodes/nodepaste.h"
 
+#include "support/text.h"
 #include "validate/ruletools.h"
 
-#include <QCoreApplication>
 #include <QRegularExpression>
 #include <QSet>
 
@@ -12,10 +12,6 @@
 namespace das {
 
 namespace {
-
-struct NodePasteTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::PastedNodes)
-};
 
 /// Splits quoted cells apart; a quote inside of a quoted cell is doubled.
 class CellReader {
@@ -228,8 +224,8 @@ const QList<PasteTarget> &pasteGoals()
 QString pasteGoalTitle(const PasteTarget &goal)
 {
     if (goal.isRoles)
-        return NodePasteTexts::tr("Roles");
-    return goal.column ? columnTitle(*goal.column) : NodePasteTexts::tr("Skip");
+        return Text::tr("Roles");
+    return goal.column ? columnTitle(*goal.column) : Text::tr("Skip");
 }
 
 NodePaste readPaste(const ClusterPlan &plan, QList<QStringList> cells)
@@ -247,7 +243,7 @@ NodePaste readPaste(const ClusterPlan &plan, QList<QStringList> cells)
     paste.rows = cells;
     for (qsizetype i = 0; i < columns; ++i) {
         const QString title = paste.hasTitles ? first.value(i) : QString();
-        paste.titles.append(title.isEmpty() ? NodePasteTexts::tr("column %1").arg(i + 1) : title);
+        paste.titles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
         if (!paste.hasTitles)
             continue;
         const PasteTarget goal = goalNamed(title).value_or(PasteTarget());

@@ -2,9 +2,9 @@
 
 #include "nodes/suggestions.h"
 #include "profile/ports.h"
+#include "support/text.h"
 #include "validate/ruletools.h"
 
-#include <QCoreApplication>
 #include <QHash>
 #include <QRegularExpression>
 #include <QSet>
@@ -14,10 +14,6 @@
 namespace das {
 
 namespace {
-
-struct PastedNodesTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::PastedNodes)
-};
 
 /// Makes nodes of the rows of a paste.
 class PasteReader {
@@ -37,7 +33,7 @@ public:
             return {m_grown.nodes.size(), given, problem};
         const qsizetype index = indexOf(given);
         if (m_taken.contains(index))
-            return {index, given, PastedNodesTexts::tr("Duplicate name: %1").arg(given.id)};
+            return {index, given, Text::tr("Duplicate name: %1").arg(given.id)};
         const bool isNew = index == m_grown.nodes.size();
         NodePlan node = isNew ? NodePlan() : m_grown.nodes[index];
         take(node, cells);
@@ -64,7 +60,7 @@ private:
             if (goal.isRoles) {
                 const std::optional<Roles> roles = rolesIn(text);
                 if (!roles)
-                    return PastedNodesTexts::tr("\"%1\" is not a role").arg(text);
+                    return Text::tr("\"%1\" is not a role").arg(text);
                 node.roles = *roles;
             } else if (const auto problem = setCellText(node, *goal.column, text)) {
                 return *problem;

@@ -1,8 +1,8 @@
 #include "nodes/rangeexpansion.h"
 
 #include "support/literals.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QList>
 
 #include <algorithm>
@@ -11,10 +11,6 @@ namespace das {
 
 namespace {
 
-struct RangeExpansionTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::RangeExpansion)
-};
-
 tl::unexpected<RangeError> failure(const QString &message, qsizetype position)
 {
     return tl::unexpected(RangeError{message, position});
@@ -22,8 +18,7 @@ tl::unexpected<RangeError> failure(const QString &message, qsizetype position)
 
 tl::unexpected<RangeError> tooMany(qsizetype position)
 {
-    return failure(RangeExpansionTexts::tr("The range has more than %1 nodes").arg(kRangeLimit),
-                   position);
+    return failure(Text::tr("The range has more than %1 nodes").arg(kRangeLimit), position);
 }
 
 bool isDigits(QStringView part)
@@ -39,21 +34,18 @@ tl::expected<QStringList, RangeError> expandItem(QStringView item, qsizetype pos
     const QStringView first = hyphen < 0 ? item : item.first(hyphen);
     const QStringView last = hyphen < 0 ? item : item.sliced(hyphen + 1);
     if (!isDigits(first))
-        return failure(first.isEmpty()
-                           ? RangeExpansionTexts::tr("A number is missing")
-                           : RangeExpansionTexts::tr("\"%1\" is not a number").arg(first),
+        return failure(first.isEmpty() ? Text::tr("A number is missing")
+                                       : Text::tr("\"%1\" is not a number").arg(first),
                        position);
     if (!isDigits(last))
-        return failure(last.isEmpty() ? RangeExpansionTexts::tr("The end of the range is missing")
-                                      : RangeExpansionTexts::tr("\"%1\" is not a number").arg(last),
+        return failure(last.isEmpty() ? Text::tr("The end of the range is missing")
+                                      : Text::tr("\"%1\" is not a number").arg(last),
                        position + hyphen + 1);
     const int from = first.toInt();
     const int to = last.toInt();
     if (to < from)
         return failure(
-            RangeExpansionTexts::tr("The range ends before it begins: %1 is less than %2")
-                .arg(to)
-                .arg(from),
+            Text::tr("The range ends before it begins: %1 is less than %2").arg(to).arg(from),
             position);
     if (to - from >= kRangeLimit)
         return tooMany(position);
@@ -94,15 +86,13 @@ tl::expected<QStringList, RangeError> expandPattern(QStringView pattern, qsizety
         const qsizetype open = pattern.indexOf(u'[', at);
         const QStringView plain = pattern.sliced(at, (open < 0 ? pattern.size() : open) - at);
         if (const qsizetype stray = plain.indexOf(u']'); stray >= 0)
-            return failure(RangeExpansionTexts::tr("The bracket \"[\" is missing"),
-                           position + at + stray);
+            return failure(Text::tr("The bracket \"[\" is missing"), position + at + stray);
         append({plain.toString()});
         if (open < 0)
             break;
         const qsizetype close = pattern.indexOf(u']', open);
         if (close < 0)
-            return failure(RangeExpansionTexts::tr("The bracket \"]\" is missing"),
-                           position + open);
+            return failure(Text::tr("The bracket \"]\" is missing"), position + open);
         const tl::expected<QStringList, RangeError> endings =
             expandBracket(pattern.sliced(open + 1, close - open - 1), position + open + 1);
         if (!endings)

@@ -2,27 +2,24 @@
 
 #include "pack/packproduct.h"
 #include "profile/profilecatalog.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 
 namespace das {
 
 namespace {
 
-struct PackInspectionTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::PackInspection)
-};
-
 PackInspection failed(PackInspection inspection, const Error &error)
 {
     inspection.outcome = PackOutcome::Unreadable;
     inspection.survey.path = inspection.path;
     inspection.survey.problem = error.text();
-    inspection.problem = {.id = {},
-                          .message = PackInspectionTexts::tr("%1 is not a valid product pack")
-                                         .arg(QFileInfo(inspection.path).fileName()),
-                          .detail = error.text()};
+    inspection.problem = {
+        .id = {},
+        .message =
+            Text::tr("%1 is not a valid product pack").arg(QFileInfo(inspection.path).fileName()),
+        .detail = error.text()};
     return inspection;
 }
 
@@ -36,8 +33,8 @@ PackInspection inspectPack(const QString &path, const QString &product)
         inspection.problem = {
             .id = {},
             .severity = Severity::Warning,
-            .message = PackInspectionTexts::tr("%1 does not exist").arg(path),
-            .detail = PackInspectionTexts::tr(
+            .message = Text::tr("%1 does not exist").arg(path),
+            .detail = Text::tr(
                 "Choose the zip or folder of the product pack. You can continue without it.")};
         return inspection;
     }
@@ -56,16 +53,14 @@ PackInspection inspectPack(const QString &path, const QString &product)
             inspection.outcome = PackOutcome::Unclear;
             inspection.problem = {.id = {},
                                   .severity = Severity::Warning,
-                                  .message = PackInspectionTexts::tr("Which version is this pack?"),
-                                  .detail =
-                                      PackInspectionTexts::tr("Its files match several versions.")};
+                                  .message = Text::tr("Which version is this pack?"),
+                                  .detail = Text::tr("Its files match several versions.")};
             return inspection;
         }
         inspection.problem = {
             .id = {},
-            .message = PackInspectionTexts::tr("%1 is not supported").arg(recognised->versionLine),
-            .detail = PackInspectionTexts::tr("Detected from bin/version.txt. %1.")
-                          .arg(recognised->cause)};
+            .message = Text::tr("%1 is not supported").arg(recognised->versionLine),
+            .detail = Text::tr("Detected from bin/version.txt. %1.").arg(recognised->cause)};
         return inspection;
     }
     inspection.outcome = PackOutcome::Recognised;

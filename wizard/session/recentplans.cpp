@@ -4,8 +4,8 @@
 #include "profile/profilecatalog.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
+#include "support/text.h"
 
-#include <QCoreApplication>
 #include <QFileInfo>
 #include <QLocale>
 #include <QSettings>
@@ -13,10 +13,6 @@
 namespace das {
 
 namespace {
-
-struct RecentPlansTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::RecentPlans)
-};
 
 constexpr qsizetype kMaxCount = 10;
 
@@ -40,9 +36,9 @@ QString dayText(const QDateTime &when, const QDateTime &now)
     const QLocale locale;
     const qint64 days = when.date().daysTo(now.date());
     if (days == 0)
-        return RecentPlansTexts::tr("today %1").arg(locale.toString(when.time(), u"HH:mm"_s));
+        return Text::tr("today %1").arg(locale.toString(when.time(), u"HH:mm"_s));
     if (days == 1)
-        return RecentPlansTexts::tr("yesterday");
+        return Text::tr("yesterday");
     const bool isThisYear = when.date().year() == now.date().year();
     return locale.toString(when.date(), isThisYear ? u"d MMMM"_s : u"d MMMM yyyy"_s);
 }
@@ -73,7 +69,7 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
         bytes ? planFromJson(*bytes, path) : tl::unexpected(bytes.error());
     const QString saved = dayText(QFileInfo(path).lastModified(), now);
     if (!plan)
-        return {RecentPlansTexts::tr("cannot be read"), {}, saved};
+        return {Text::tr("cannot be read"), {}, saved};
     const ProductProfile *profile = profileById(plan->product);
     const QString product = profile != nullptr ? profile->title : plan->product;
     return {QString(product).remove(u"WSO2 "_s), QLocale().toString(plan->nodes.size()), saved};

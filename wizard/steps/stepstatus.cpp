@@ -1,16 +1,8 @@
 #include "steps/stepstatus.h"
 
-#include <QCoreApplication>
+#include "support/text.h"
 
 namespace das {
-
-namespace {
-
-struct StepStatusTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::StepStatus)
-};
-
-} // namespace
 
 QString withAdvice(const QString &sentence, const Fix &fix)
 {
@@ -45,10 +37,9 @@ QString countsText(const IssueCounts &counts)
 {
     QStringList parts;
     if (counts.errors > 0)
-        parts.append(StepStatusTexts::tr("%n errors", nullptr, static_cast<int>(counts.errors)));
+        parts.append(Text::tr("%n errors", nullptr, static_cast<int>(counts.errors)));
     if (counts.warnings > 0)
-        parts.append(
-            StepStatusTexts::tr("%n warnings", nullptr, static_cast<int>(counts.warnings)));
+        parts.append(Text::tr("%n warnings", nullptr, static_cast<int>(counts.warnings)));
     return parts.join(u", "_s);
 }
 
@@ -101,21 +92,21 @@ QString stepStateName(StepState state)
 {
     switch (state) {
     case StepState::Complete:
-        return StepStatusTexts::tr("complete");
+        return Text::tr("complete");
     case StepState::Warning:
-        return StepStatusTexts::tr("warning");
+        return Text::tr("warning");
     case StepState::Error:
-        return StepStatusTexts::tr("error");
+        return Text::tr("error");
     case StepState::Running:
-        return StepStatusTexts::tr("running");
+        return Text::tr("running");
     case StepState::Locked:
-        return StepStatusTexts::tr("locked");
+        return Text::tr("locked");
     case StepState::NotNeeded:
-        return StepStatusTexts::tr("not needed");
+        return Text::tr("not needed");
     case StepState::NotVisited:
         break;
     }
-    return StepStatusTexts::tr("not visited");
+    return Text::tr("not visited");
 }
 
 } // namespace das

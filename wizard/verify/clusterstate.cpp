@@ -1,8 +1,7 @@
 #include "verify/clusterstate.h"
 
+#include "support/text.h"
 #include "verify/clusterlogs.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -11,10 +10,6 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxNames = 8; ///< of nodes, in a sentence
-
-struct ClusterStateTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::LogRows)
-};
 
 bool hasFacts(const LogFollower *log)
 {
@@ -29,32 +24,32 @@ QString clustersText(const ClusterLogs &logs)
         if (cluster.size() > 1 || hasFacts(logs.logOf(cluster.first())))
             clusters.append(namesText(cluster));
     }
-    return clusters.join(ClusterStateTexts::tr("  |  ", "between two clusters"));
+    return clusters.join(Text::tr("  |  ", "between two clusters"));
 }
 
 ClusterState stateWithoutLogs(const ClusterPlan &plan, const ClusterLogs &logs)
 {
     if (!logs.fetchProblem().isEmpty())
-        return {StepState::Error, ClusterStateTexts::tr("Cannot copy the logs from the nodes"),
-                logs.fetchProblem(), ClusterStateTexts::tr("Cannot read the logs")};
+        return {StepState::Error, Text::tr("Cannot copy the logs from the nodes"),
+                logs.fetchProblem(), Text::tr("Cannot read the logs")};
     for (const NodePlan &node : plan.nodes) {
         const LogFollower *log = logs.logOf(node.id);
         if (log != nullptr && !log->files().isEmpty())
-            return {StepState::Error, ClusterStateTexts::tr("Cannot read the logs"),
-                    log->facts() ? ClusterStateTexts::tr("%1 is not a server log.").arg(log->file())
+            return {StepState::Error, Text::tr("Cannot read the logs"),
+                    log->facts() ? Text::tr("%1 is not a server log.").arg(log->file())
                                  : log->problem(),
-                    ClusterStateTexts::tr("Cannot read the logs")};
+                    Text::tr("Cannot read the logs")};
     }
     const bool isAnyKnown = std::ranges::any_of(
         plan.nodes, [&logs](const NodePlan &node) { return !logs.fileOf(node).isEmpty(); });
     if (!isAnyKnown)
-        return {StepState::NotVisited, ClusterStateTexts::tr("No logs found"),
-                ClusterStateTexts::tr("Choose each node's wso2carbon.log, or drop the files here."),
-                ClusterStateTexts::tr("No log chosen")};
-    return {StepState::NotVisited, ClusterStateTexts::tr("No node has started"),
-            ClusterStateTexts::tr("Start the nodes. If they run on other hosts, choose copies of "
-                                  "their logs, or drop them here."),
-            ClusterStateTexts::tr("Not started")};
+        return {StepState::NotVisited, Text::tr("No logs found"),
+                Text::tr("Choose each node's wso2carbon.log, or drop the files here."),
+                Text::tr("No log chosen")};
+    return {StepState::NotVisited, Text::tr("No node has started"),
+            Text::tr("Start the nodes. If they run on other hosts, choose copies of "
+                     "their logs, or drop them here."),
+            Text::tr("Not started")};
 }
 
 int causesOfSeverity(const ClusterLogs &logs, Severity severity)
@@ -69,25 +64,20 @@ ClusterState stateOfJoined(qsizetype nodes, const ClusterLogs &logs)
 {
     const int errors = causesOfSeverity(logs, Severity::Error);
     const int warnings = causesOfSeverity(logs, Severity::Warning);
-    const QString together =
-        nodes == 1 ? ClusterStateTexts::tr("The node has started")
-                   : ClusterStateTexts::tr("All %1 nodes have joined the cluster").arg(nodes);
+    const QString together = nodes == 1
+                                 ? Text::tr("The node has started")
+                                 : Text::tr("All %1 nodes have joined the cluster").arg(nodes);
     if (errors > 0)
-        return {StepState::Error,
-                ClusterStateTexts::tr("%n errors in the cluster", nullptr, errors),
-                together + u". "_s + ClusterStateTexts::tr("Errors are listed first."),
-                ClusterStateTexts::tr("%n errors", nullptr, errors)};
-    const QString summary = nodes == 1
-                                ? ClusterStateTexts::tr("Started")
-                                : ClusterStateTexts::tr("%1 of %2 joined").arg(nodes).arg(nodes);
+        return {StepState::Error, Text::tr("%n errors in the cluster", nullptr, errors),
+                together + u". "_s + Text::tr("Errors are listed first."),
+                Text::tr("%n errors", nullptr, errors)};
+    const QString summary =
+        nodes == 1 ? Text::tr("Started") : Text::tr("%1 of %2 joined").arg(nodes).arg(nodes);
     if (warnings > 0)
-        return {StepState::Warning,
-                ClusterStateTexts::tr("%1, %n warnings", nullptr, warnings).arg(together),
-                ClusterStateTexts::tr("The logs are updated while this page is open."), summary};
-    return {
-        StepState::Complete, together,
-        ClusterStateTexts::tr("No issues in the logs. They are updated while this page is open."),
-        summary};
+        return {StepState::Warning, Text::tr("%1, %n warnings", nullptr, warnings).arg(together),
+                Text::tr("The logs are updated while this page is open."), summary};
+    return {StepState::Complete, together,
+            Text::tr("No issues in the logs. They are updated while this page is open."), summary};
 }
 
 ClusterState stateOfOthers(const ClusterPlan &plan, const ClusterLogs &logs)
@@ -98,54 +88,50 @@ ClusterState stateOfOthers(const ClusterPlan &plan, const ClusterLogs &logs)
     QStringList missing;
     for (const QStringList &cluster : summary.clusters.mid(joined > 0 ? 1 : 0))
         missing += cluster;
-    const QString names = ClusterStateTexts::tr("Missing: %1.").arg(namesText(missing));
+    const QString names = Text::tr("Missing: %1.").arg(namesText(missing));
     if (summary.errors > 0 && nodes == 1)
-        return {StepState::Error, ClusterStateTexts::tr("The node failed to start"),
-                ClusterStateTexts::tr("Errors are listed first."),
-                ClusterStateTexts::tr("Failed to start")};
+        return {StepState::Error, Text::tr("The node failed to start"),
+                Text::tr("Errors are listed first."), Text::tr("Failed to start")};
     if (summary.errors > 0)
         return {StepState::Error,
-                ClusterStateTexts::tr("%n of %1 nodes have not joined the cluster", nullptr,
-                                      nodes - joined)
+                Text::tr("%n of %1 nodes have not joined the cluster", nullptr, nodes - joined)
                     .arg(nodes),
-                names + u' ' + ClusterStateTexts::tr("Errors are listed first."),
-                ClusterStateTexts::tr("%n of %1 missing", nullptr, nodes - joined).arg(nodes)};
+                names + u' ' + Text::tr("Errors are listed first."),
+                Text::tr("%n of %1 missing", nullptr, nodes - joined).arg(nodes)};
     const StepState waiting = logs.isFollowing() ? StepState::Running : StepState::Warning;
     if (nodes == 1)
-        return {waiting, ClusterStateTexts::tr("The node has not started"),
-                ClusterStateTexts::tr("The logs are updated while this page is open."),
-                ClusterStateTexts::tr("Not started")};
+        return {waiting, Text::tr("The node has not started"),
+                Text::tr("The logs are updated while this page is open."), Text::tr("Not started")};
     return {waiting,
-            joined == 0
-                ? ClusterStateTexts::tr("No nodes have joined yet")
-                : ClusterStateTexts::tr("%1 of %2 have joined so far").arg(joined).arg(nodes),
-            names + u' ' + ClusterStateTexts::tr("The logs are updated while this page is open."),
-            ClusterStateTexts::tr("%1 of %2 joined").arg(joined).arg(nodes)};
+            joined == 0 ? Text::tr("No nodes have joined yet")
+                        : Text::tr("%1 of %2 have joined so far").arg(joined).arg(nodes),
+            names + u' ' + Text::tr("The logs are updated while this page is open."),
+            Text::tr("%1 of %2 joined").arg(joined).arg(nodes)};
 }
 
 } // namespace
 
 ClusterState clusterStateOf(const ClusterPlan &plan, const ClusterLogs &logs)
 {
-    const QString unread = ClusterStateTexts::tr("Not verified");
+    const QString unread = Text::tr("Not verified");
     if (plan.nodes.isEmpty())
-        return {StepState::NotVisited, ClusterStateTexts::tr("Nothing to verify"),
-                ClusterStateTexts::tr("The plan has no nodes."), unread};
+        return {StepState::NotVisited, Text::tr("Nothing to verify"),
+                Text::tr("The plan has no nodes."), unread};
     if (logs.isReading()) {
         const QString node = logs.nodeBeingRead();
         return {StepState::Running,
-                node.isEmpty() ? ClusterStateTexts::tr("Reading the logs")
-                               : ClusterStateTexts::tr("Reading the log of %1").arg(node),
-                ClusterStateTexts::tr("You can keep working. Leaving this page stops reading."),
-                ClusterStateTexts::tr("Reading the logs")};
+                node.isEmpty() ? Text::tr("Reading the logs")
+                               : Text::tr("Reading the log of %1").arg(node),
+                Text::tr("You can keep working. Leaving this page stops reading."),
+                Text::tr("Reading the logs")};
     }
     if (logs.isUnread())
-        return {StepState::NotVisited, ClusterStateTexts::tr("Logs not read"), {}, unread};
+        return {StepState::NotVisited, Text::tr("Logs not read"), {}, unread};
     if (startedNodes(plan, logs) == 0)
         return stateWithoutLogs(plan, logs);
     if (logs.summary().isSplit)
-        return {StepState::Error, ClusterStateTexts::tr("The nodes form more than one cluster"),
-                clustersText(logs), ClusterStateTexts::tr("More than one cluster")};
+        return {StepState::Error, Text::tr("The nodes form more than one cluster"),
+                clustersText(logs), Text::tr("More than one cluster")};
     const qsizetype nodes = plan.nodes.size();
     const bool isTogether =
         nodes == 1 ? logs.summary().open == 0 : logs.summary().joined() == nodes;
@@ -161,9 +147,9 @@ qsizetype startedNodes(const ClusterPlan &plan, const ClusterLogs &logs)
 QString namesText(const QStringList &names)
 {
     const QString first = names.mid(0, kMaxNames).join(u", "_s);
-    return names.size() <= kMaxNames ? first
-                                     : ClusterStateTexts::tr("%1 and %2 more")
-                                           .arg(first, QString::number(names.size() - kMaxNames));
+    return names.size() <= kMaxNames
+               ? first
+               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - kMaxNames));
 }
 
 } // namespace das

@@ -1,19 +1,14 @@
 #include "verify/logtablemodel.h"
 
 #include "steps/stepstatus.h"
+#include "support/text.h"
 #include "widgets/statedelegate.h"
-
-#include <QCoreApplication>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-struct LogRowsTexts {
-    Q_DECLARE_TR_FUNCTIONS(das::LogRows)
-};
 
 struct State {
     QString icon;
@@ -38,12 +33,12 @@ IssueCounts countsOf(const NodeVerdict &verdict)
 State stateWithoutFacts(const LogFollower &log)
 {
     if (log.file().isEmpty())
-        return {u"skipped"_s, LogRowsTexts::tr("no log chosen")};
+        return {u"skipped"_s, Text::tr("no log chosen")};
     if (log.files().isEmpty())
-        return {u"todo"_s, LogRowsTexts::tr("no log")};
+        return {u"todo"_s, Text::tr("no log")};
     if (log.facts())
-        return {u"warning"_s, LogRowsTexts::tr("not a server log")};
-    return {u"error"_s, LogRowsTexts::tr("not readable")};
+        return {u"warning"_s, Text::tr("not a server log")};
+    return {u"error"_s, Text::tr("not readable")};
 }
 
 /// Of a node whose errors are only that it and others do not see each other.
@@ -62,16 +57,16 @@ State stateOf(const LogFollower &log, const NodeVerdict &verdict, bool isInside)
         return stateWithoutFacts(log);
     const IssueCounts counts = countsOf(verdict);
     if (facts->stopped.isKnown())
-        return {u"error"_s, LogRowsTexts::tr("stopped")};
+        return {u"error"_s, Text::tr("stopped")};
     if (!isOnlyApart(verdict))
         return {u"error"_s, facts->run.isKnown() && !facts->started.isKnown()
-                                ? LogRowsTexts::tr("failed to start")
+                                ? Text::tr("failed to start")
                                 : countsText({counts.errors, 0, 0})};
     if (facts->run.isKnown() && !facts->started.isKnown())
-        return {u"hint"_s, LogRowsTexts::tr("starting")};
-    const QString word = isInside ? LogRowsTexts::tr("joined") : LogRowsTexts::tr("started");
+        return {u"hint"_s, Text::tr("starting")};
+    const QString word = isInside ? Text::tr("joined") : Text::tr("started");
     if (!isInside && counts.errors > 0)
-        return {u"error"_s, LogRowsTexts::tr("not in the cluster")};
+        return {u"error"_s, Text::tr("not in the cluster")};
     if (counts.warnings > 0)
         return {u"warning"_s, word + u", "_s + countsText({0, counts.warnings, 0})};
     return {u"ok"_s, word};
@@ -84,7 +79,7 @@ State stateBefore(qsizetype index, const ClusterPlan &plan, const ClusterLogs &l
         return {};
     const auto reading =
         static_cast<qsizetype>(logs.progress() * static_cast<qreal>(plan.nodes.size()));
-    return {u"todo"_s, index < reading ? LogRowsTexts::tr("read") : LogRowsTexts::tr("waiting")};
+    return {u"todo"_s, index < reading ? Text::tr("read") : Text::tr("waiting")};
 }
 
 /// The words of its worst issue, else what the server is.
@@ -114,7 +109,7 @@ LogRow logRow(qsizetype index, const ClusterPlan &plan, const ClusterLogs &logs)
     State state =
         verdict == nullptr ? stateBefore(index, plan, logs) : stateOf(*log, *verdict, isInside);
     if (logs.isReading() && logs.nodeBeingRead() == node.id)
-        state = {u"running"_s, LogRowsTexts::tr("reading")};
+        state = {u"running"_s, Text::tr("reading")};
     row.icon = state.icon;
     row.state = state.word;
     if (verdict == nullptr)
@@ -122,7 +117,7 @@ LogRow logRow(qsizetype index, const ClusterPlan &plan, const ClusterLogs &logs)
     const bool hasFacts = factsOf(*log) != nullptr;
     if (plan.nodes.size() > 1 && (hasFacts || !verdict->members.isEmpty()))
         row.joined =
-            LogRowsTexts::tr("%1 of %2").arg(verdict->members.size()).arg(plan.nodes.size() - 1);
+            Text::tr("%1 of %2", "a count").arg(verdict->members.size()).arg(plan.nodes.size() - 1);
     row.says =
         hasFacts ? saidBy(*verdict, row.icon == "error"_L1 || row.icon == "warning"_L1) : row.file;
     return row;
