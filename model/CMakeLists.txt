@@ -62,13 +62,8 @@ set(sources
     pack/keystore.cpp
     pack/packsurvey.cpp
     pack/snapshot.cpp
-    pack/stockvalues.cpp
-    home/datasources.cpp
-    home/homefiles.cpp
-    home/homevalues.cpp
-    home/readback.cpp
-    home/readnames.cpp
-    home/registryvalues.cpp
+    pack/packfiles.cpp
+    home/home.cpp
     change/cipheraliases.cpp
     change/computechanges.cpp
     change/fileediting.cpp
@@ -86,6 +81,7 @@ set(sources
     apply/writtenfiles.cpp
     work/clusterwork.cpp
     work/jobrun.cpp
+    work/keptsnapshots.cpp
     validate/clusterrules.cpp
     validate/databaserules.cpp
     validate/jarrules.cpp
@@ -149,19 +145,14 @@ set(sources
     verify/rolechecks.cpp
     verify/verdicttext.cpp
     import/agreement.cpp
-    import/clusterchecks.cpp
-    import/databasevalues.cpp
-    import/hachecks.cpp
     import/homechanges.cpp
     import/homechecks.cpp
+    import/homedatabases.cpp
+    import/homemembers.cpp
     import/homereading.cpp
     import/homeroles.cpp
     import/homesettings.cpp
     import/importhomes.cpp
-    import/keptsnapshots.cpp
-    import/nodevalues.cpp
-    import/planneddatabases.cpp
-    import/registrychecks.cpp
     rollout/nodesnapshots.cpp
     rollout/nodesurvey.cpp
     rollout/hostkeys.cpp

@@ -475,10 +475,6 @@
         <translation>تتعذر كتابته</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>نطاق العنقود</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>خيارات عنوان URL</translation>
     </message>
@@ -491,56 +487,12 @@
         <translation>نوع المخزن</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>HBase master</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>نصاب ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>منفذ ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>عنوان HDFS</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>مجلد بيانات HDFS</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>مستودع Subversion</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>مستخدم Subversion</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>استخدام Secure Vault</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>عدد رؤساء Spark</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>الرابط الرمزي</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>حفظ الحالة في وضع HA</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 في %2</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>في موضع آخر من العقدة</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -633,10 +585,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>لا ترى أي عقدة أخرى ما فيها.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>تعمل، لكنها تضيع بضياع العقدة.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5459,10 +5407,6 @@
         <translation>مطلوب: %1؛ قدّمه عبر --secrets FILE أو في الطرفية عند السؤال</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>عقدة HBase في ZooKeeper</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>رئيس Spark الخارجي</translation>
     </message>
@@ -5485,30 +5429,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>طبّق الخطة، أو اترك مجلد التثبيت كما هو</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>نظام العضوية</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>المسؤول</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>مخزن المفاتيح</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>مخزن الثقة</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>منفذ موازن الحمل</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>خادم البريد</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6977,10 +6897,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>مكتبات عميل SVN، كما يصف README.md في كل رزمة</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>استخدام مجلد لكل مستأجر</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -12315,10 +12231,6 @@ Drop the log on the row of its node.</source>
         <translation>تنقل منافذ هذه العقدة، ليتسع جهاز واحد لعدة عقد</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>العقد ذات النطاق الواحد تشكّل عنقودًا واحدًا</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>أحد المستقبِلين نشط، والآخر يتولى عنه</translation>
     </message>
@@ -12445,14 +12357,6 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>كلمة مرور Subversion، إلى أن يشفّرها ciphertool.sh</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>مستودع Subversion لعناصر النشر</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>مستخدم Subversion</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12697,6 +12601,86 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The most memory that the server may use</source>
         <translation>أقصى ذاكرة يمكن أن يستخدمها الخادم</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>HBase master</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>عنوان HDFS</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>مجلد بيانات HDFS</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>مستودع Subversion</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>مستخدم Subversion</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>عقدة HBase في ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>منفذ ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>نصاب ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>المسؤول</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>نطاق العنقود</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>مخزن المفاتيح</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>خادم البريد</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>نظام العضوية</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>عدد رؤساء Spark</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>حفظ الحالة في وضع HA</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>منفذ موازن الحمل</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>الرابط الرمزي</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>مخزن الثقة</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>استخدام مجلد لكل مستأجر</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>مخزن المستخدمين</translation>
     </message>
 </context>
 </TS>

@@ -471,10 +471,6 @@
         <translation>kann nicht geschrieben werden</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>die Cluster-Domain</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>der Wert der URL-Optionen</translation>
     </message>
@@ -487,56 +483,12 @@
         <translation>die Art des Stores</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>der HBase-Master</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>das ZooKeeper-Quorum</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>der ZooKeeper-Port</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>die HDFS-Adresse</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>der HDFS-Datenordner</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>das Subversion-Repository</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>der Subversion-Benutzer</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>die Verwendung von Secure Vault</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>die Anzahl der Spark-Master</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>der symbolische Link</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>die Persistenz des HA-Modus</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>an anderer Stelle auf dem Knoten</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -629,10 +581,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>Kein anderer Knoten sieht ihren Inhalt.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>Das funktioniert, geht aber mit dem Knoten verloren.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5451,10 +5399,6 @@
         <translation>%1 wird benötigt: Geben Sie es mit --secrets FILE oder auf Nachfrage im Terminal an</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>der ZooKeeper-Knoten von HBase</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>der externe Spark-Master</translation>
     </message>
@@ -5477,30 +5421,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>Wenden Sie den Plan an, oder lassen Sie das Installationsverzeichnis unverändert</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>das Membership-Schema</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>der Administrator</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>der Keystore</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>der Truststore</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>der Port des Load-Balancers</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>der Mailserver</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6953,10 +6873,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>SVN-Clientbibliotheken, wie in README.md jedes Bundles beschrieben</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>die Verwendung eines Ordners je Mandant</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11951,10 +11867,6 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
         <translation>Verschiebt die Ports dieses Knotens, damit mehrere auf einen Rechner passen</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>Knoten einer Domain bilden einen Cluster</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>Von den beiden Receivern ist einer aktiv, der andere übernimmt</translation>
     </message>
@@ -12081,14 +11993,6 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>Das Subversion-Passwort, bis ciphertool.sh es verschlüsselt hat</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>Das Subversion-Repository der Artefakte</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>Der Subversion-Benutzer</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12333,6 +12237,86 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     <message>
         <source>The most memory that the server may use</source>
         <translation>So viel Arbeitsspeicher darf der Server höchstens nutzen</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>der HBase-Master</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>die HDFS-Adresse</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>der HDFS-Datenordner</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>das Subversion-Repository</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>der Subversion-Benutzer</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>der ZooKeeper-Knoten von HBase</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>der ZooKeeper-Port</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>das ZooKeeper-Quorum</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>der Administrator</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>die Cluster-Domain</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>der Keystore</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>der Mailserver</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>das Membership-Schema</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>die Anzahl der Spark-Master</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>die Persistenz des HA-Modus</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>der Port des Load-Balancers</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>der symbolische Link</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>der Truststore</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>die Verwendung eines Ordners je Mandant</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>die Benutzerverwaltung</translation>
     </message>
 </context>
 </TS>

@@ -471,10 +471,6 @@
         <translation>no se puede escribir</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>el dominio del clúster</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>las opciones de la URL</translation>
     </message>
@@ -487,56 +483,12 @@
         <translation>el tipo de almacén</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>el master de HBase</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>el quórum de ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>el puerto de ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>la dirección de HDFS</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>la carpeta de datos de HDFS</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>el repositorio de Subversion</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>el usuario de Subversion</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>el uso de Secure Vault</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>el número de masters de Spark</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>el enlace simbólico</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>la persistencia del modo HA</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>en otro lugar del nodo</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -629,10 +581,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>Ningún otro nodo ve lo que contiene.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>Funciona, pero se pierde con el nodo.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5451,10 +5399,6 @@
         <translation>se necesita %1: indíquela con --secrets ARCHIVO o en un terminal cuando se pida</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>el nodo de HBase en ZooKeeper</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>el master de Spark externo</translation>
     </message>
@@ -5477,30 +5421,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>Aplique el plan o deje la instalación como está</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>el esquema de pertenencia</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>el administrador</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>el almacén de claves</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>el almacén de confianza</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>el puerto del balanceador de carga</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>el servidor de correo</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6953,10 +6873,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>Bibliotecas cliente de SVN, como describe README.md de cada paquete</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>el uso de una carpeta por tenant</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11951,10 +11867,6 @@ Suelte el registro en la fila de su nodo.</translation>
         <translation>Desplaza los puertos de este nodo para que quepan varios en un equipo</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>Los nodos de un mismo dominio forman un clúster</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>De los dos receptores, uno está activo y el otro toma el relevo</translation>
     </message>
@@ -12081,14 +11993,6 @@ Suelte el registro en la fila de su nodo.</translation>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>La contraseña de Subversion, hasta que ciphertool.sh la cifre</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>El repositorio de Subversion de los artefactos</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>El usuario de Subversion</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12333,6 +12237,86 @@ Suelte el registro en la fila de su nodo.</translation>
     <message>
         <source>The most memory that the server may use</source>
         <translation>La memoria máxima que puede usar el servidor</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>el master de HBase</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>la dirección de HDFS</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>la carpeta de datos de HDFS</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>el repositorio de Subversion</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>el usuario de Subversion</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>el nodo de HBase en ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>el puerto de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>el quórum de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>el administrador</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>el dominio del clúster</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>el almacén de claves</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>el servidor de correo</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>el esquema de pertenencia</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>el número de masters de Spark</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>la persistencia del modo HA</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>el puerto del balanceador de carga</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>el enlace simbólico</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>el almacén de confianza</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>el uso de una carpeta por tenant</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>el almacén de usuarios</translation>
     </message>
 </context>
 </TS>

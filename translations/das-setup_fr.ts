@@ -471,10 +471,6 @@
         <translation>ne peut pas être écrit</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>le domaine du cluster</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>les options de l’URL</translation>
     </message>
@@ -487,56 +483,12 @@
         <translation>le type de magasin</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>le master HBase</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>le quorum ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>le port ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>l’adresse HDFS</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>le dossier de données HDFS</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>le dépôt Subversion</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>l’utilisateur Subversion</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>l’usage de Secure Vault</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>le nombre de masters Spark</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>le lien symbolique</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>la persistance du mode HA</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 pour %2</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>ailleurs sur le nœud</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -629,10 +581,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>Aucun autre nœud ne voit son contenu.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>Cela fonctionne, mais disparaît avec le nœud.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5451,10 +5399,6 @@
         <translation>%1 est nécessaire&#xa0;: donnez-le avec --secrets FILE, ou sur un terminal à l’invite</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>le nœud ZooKeeper de HBase</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>le master Spark externe</translation>
     </message>
@@ -5477,30 +5421,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>Appliquez le plan, ou laissez l’installation telle quelle</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>le mode d’appartenance</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>l’administrateur</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>le magasin de clés</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>le magasin de certificats</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>le port du répartiteur de charge</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>le serveur de messagerie</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6953,10 +6873,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>Bibliothèques clientes SVN, comme décrit dans README.md de chaque archive</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>l’utilisation d’un dossier par tenant</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11951,10 +11867,6 @@ Déposez le journal sur la ligne de son nœud.</translation>
         <translation>Déplace les ports de ce nœud, pour en faire tenir plusieurs sur une machine</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>Les nœuds d’un même domaine forment un cluster</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>Des deux récepteurs, l’un est actif, l’autre prend le relais</translation>
     </message>
@@ -12081,14 +11993,6 @@ Déposez le journal sur la ligne de son nœud.</translation>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>Le mot de passe Subversion, jusqu’à son chiffrement par ciphertool.sh</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>Le dépôt Subversion des artefacts</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>L’utilisateur Subversion</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12333,6 +12237,86 @@ Déposez le journal sur la ligne de son nœud.</translation>
     <message>
         <source>The most memory that the server may use</source>
         <translation>La mémoire maximale que le serveur peut utiliser</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>le master HBase</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>l’adresse HDFS</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>le dossier de données HDFS</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>le dépôt Subversion</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>l’utilisateur Subversion</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>le nœud ZooKeeper de HBase</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>le port ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>le quorum ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>l’administrateur</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>le domaine du cluster</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>le magasin de clés</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>le serveur de messagerie</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>le mode d’appartenance</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>le nombre de masters Spark</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>la persistance du mode HA</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>le port du répartiteur de charge</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>le lien symbolique</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>le magasin de certificats</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>l’utilisation d’un dossier par tenant</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>le magasin d’utilisateurs</translation>
     </message>
 </context>
 </TS>

@@ -470,10 +470,6 @@
         <translation>書き込めません</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>クラスタードメイン</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL オプション</translation>
     </message>
@@ -486,56 +482,12 @@
         <translation>ストアの種類</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>HBase マスター</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>ZooKeeper クォーラム</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>ZooKeeper ポート</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>HDFS アドレス</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>HDFS データフォルダー</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>Subversion リポジトリ</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>Subversion ユーザー</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault の使用</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>Spark マスターの数</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>シンボリックリンク</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>HA モードの永続化</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%2 の%1</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>ノード内の別の場所で</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -628,10 +580,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>中身はほかのノードから見えません。</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>動作しますが、ノードとともに失われます。</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5449,10 +5397,6 @@
         <translation>%1 が必要です。--secrets FILE で、または端末で尋ねられたときに指定してください</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>HBase の ZooKeeper ノード</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>外部 Spark マスター</translation>
     </message>
@@ -5475,30 +5419,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>プランを適用するか、インストールフォルダーをそのままにしてください</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>メンバーシップ方式</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>管理者</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>キーストア</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>トラストストア</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>ロードバランサーのポート</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>メールサーバー</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6947,10 +6867,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>SVN クライアントライブラリ (各バンドルの README.md を参照)</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>テナントごとのフォルダーの使用</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11860,10 +11776,6 @@ Drop the log on the row of its node.</source>
         <translation>1 台のマシンに複数置けるよう、このノードのポートをずらします</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>同じドメインのノードが 1 つのクラスターになります</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>2 つのレシーバーの一方がアクティブで、もう一方が引き継ぎます</translation>
     </message>
@@ -11990,14 +11902,6 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>ciphertool.sh が暗号化するまでの Subversion パスワード</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>アーティファクトの Subversion リポジトリ</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>Subversion ユーザー</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12242,6 +12146,86 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The most memory that the server may use</source>
         <translation>サーバーが使用できる最大メモリ</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>HBase マスター</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>HDFS アドレス</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>HDFS データフォルダー</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>Subversion リポジトリ</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>Subversion ユーザー</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>HBase の ZooKeeper ノード</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>ZooKeeper ポート</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>ZooKeeper クォーラム</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>管理者</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>クラスタードメイン</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>キーストア</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>メールサーバー</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>メンバーシップ方式</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>Spark マスターの数</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>HA モードの永続化</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>ロードバランサーのポート</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>シンボリックリンク</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>トラストストア</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>テナントごとのフォルダーの使用</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>ユーザーストア</translation>
     </message>
 </context>
 </TS>

@@ -471,10 +471,6 @@
         <translation>não pode ser gravado</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>o domínio do cluster</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>as opções da URL</translation>
     </message>
@@ -487,56 +483,12 @@
         <translation>o tipo de armazenamento</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>o HBase master</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>o quórum do ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>a porta do ZooKeeper</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>o endereço do HDFS</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>a pasta de dados do HDFS</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>o repositório Subversion</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>o usuário do Subversion</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>o uso do Secure Vault</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>o número de masters do Spark</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>o link simbólico</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>a persistência do modo HA</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 (%2)</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>em outro lugar do nó</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -629,10 +581,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>Nenhum outro nó vê o que ele contém.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>Funciona, mas se perde junto com o nó.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5451,10 +5399,6 @@
         <translation>%1 é necessária: informe-a com --secrets FILE ou no terminal, quando solicitada</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>o nó do HBase no ZooKeeper</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>o master externo do Spark</translation>
     </message>
@@ -5477,30 +5421,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>Aplique o plano ou deixe o diretório de instalação como está</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>o esquema de associação</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>o administrador</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>a keystore</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>a truststore</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>a porta do balanceador de carga</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>o servidor de e-mail</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6953,10 +6873,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>Bibliotecas cliente do SVN, como descrito no README.md de cada bundle</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>o uso de uma pasta por tenant</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11951,10 +11867,6 @@ Solte o log na linha do seu nó.</translation>
         <translation>Move as portas deste nó, para que vários caibam em uma máquina</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>Os nós de um domínio formam um cluster</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>Dos dois receptores, um é ativo e o outro assume</translation>
     </message>
@@ -12081,14 +11993,6 @@ Solte o log na linha do seu nó.</translation>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>A senha do Subversion, até ciphertool.sh criptografá-la</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>O repositório Subversion dos artefatos</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>O usuário do Subversion</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12333,6 +12237,86 @@ Solte o log na linha do seu nó.</translation>
     <message>
         <source>The most memory that the server may use</source>
         <translation>A memória máxima que o servidor pode usar</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>o HBase master</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>o endereço do HDFS</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>a pasta de dados do HDFS</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>o repositório Subversion</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>o usuário do Subversion</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>o nó do HBase no ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>a porta do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>o quórum do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>o administrador</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>o domínio do cluster</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>a keystore</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>o servidor de e-mail</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>o esquema de associação</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>o número de masters do Spark</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>a persistência do modo HA</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>a porta do balanceador de carga</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>o link simbólico</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>a truststore</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>o uso de uma pasta por tenant</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>o armazenamento de usuários</translation>
     </message>
 </context>
 </TS>

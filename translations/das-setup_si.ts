@@ -471,10 +471,6 @@
         <translation>ලිවිය නොහැක</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>පොකුරේ වසම</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL හි විකල්ප</translation>
     </message>
@@ -487,56 +483,12 @@
         <translation>ගබඩා වර්ගය</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>HBase master</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>ZooKeeper ගණපූරණය</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>ZooKeeper තොට</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>HDFS ලිපිනය</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>HDFS දත්ත ෆෝල්ඩරය</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>Subversion කෝෂ්ඨය</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>Subversion පරිශීලකයා</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault භාවිතය</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>Spark master ගණන</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>සංකේත සබැඳිය</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>HA ප්‍රකාරයේ persistence සැකසුම</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%2 හි %1</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>නෝඩයේ වෙනත් තැනක</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -629,10 +581,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>එහි ඇති දේ වෙනත් නෝඩයකට නොපෙනේ.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>එය ක්‍රියා කරයි, නමුත් නෝඩය සමඟ නැති වේ.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5451,10 +5399,6 @@
         <translation>%1 අවශ්‍යයි: --secrets FILE මගින්, හෝ විමසූ විට ටර්මිනලයේ ලබා දෙන්න</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>HBase හි ZooKeeper znode එක</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>බාහිර Spark master</translation>
     </message>
@@ -5477,30 +5421,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>සැලැස්ම යොදන්න, නැතහොත් ස්ථාපන ෆෝල්ඩරය තිබෙන පරිදි තබන්න</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>සාමාජිකත්ව ක්‍රමය</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>පරිපාලකයා</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>යතුරු ගබඩාව</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>trust store</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>load balancer හි තොට</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>තැපැල් සේවාදායකය</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6953,10 +6873,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>එක් එක් බන්ඩලයේ README.md විස්තර කරන පරිදි SVN සේවාග්‍රාහක පුස්තකාල</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>එක් එක් tenant සඳහා ෆෝල්ඩරයක් භාවිතය</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11951,10 +11867,6 @@ Drop the log on the row of its node.</source>
         <translation>එක් යන්ත්‍රයක කිහිපයකට තිබිය හැකි වන පරිදි මෙම නෝඩයේ තොටවල් වෙනස් කරයි</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>එකම වසමේ නෝඩ එකම පොකුර සාදයි</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>Receiver නෝඩ දෙකෙන් එකක් සක්‍රියයි, අනෙක ඊට ආදේශ වේ</translation>
     </message>
@@ -12081,14 +11993,6 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>Subversion මුරපදය, ciphertool.sh එය සංකේතනය කරන තෙක්</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>artifact සඳහා වන Subversion කෝෂ්ඨය</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>Subversion පරිශීලකයා</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12333,6 +12237,86 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The most memory that the server may use</source>
         <translation>සේවාදායකයට භාවිත කළ හැකි උපරිම මතකය</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>HBase master</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>HDFS ලිපිනය</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>HDFS දත්ත ෆෝල්ඩරය</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>Subversion කෝෂ්ඨය</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>Subversion පරිශීලකයා</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>HBase හි ZooKeeper znode එක</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>ZooKeeper තොට</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>ZooKeeper ගණපූරණය</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>පරිපාලකයා</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>පොකුරේ වසම</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>යතුරු ගබඩාව</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>තැපැල් සේවාදායකය</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>සාමාජිකත්ව ක්‍රමය</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>Spark master ගණන</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>HA ප්‍රකාරයේ persistence සැකසුම</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>load balancer හි තොට</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>සංකේත සබැඳිය</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>trust store</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>එක් එක් tenant සඳහා ෆෝල්ඩරයක් භාවිතය</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>පරිශීලක ගබඩාව</translation>
     </message>
 </context>
 </TS>

@@ -471,10 +471,6 @@
         <translation>எழுத முடியவில்லை</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>கிளஸ்டர் டொமைன்</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL-இன் விருப்பத்தேர்வுகள்</translation>
     </message>
@@ -487,56 +483,12 @@
         <translation>சேமிப்பகத்தின் வகை</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>HBase master</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>ZooKeeper குவோரம்</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>ZooKeeper போர்ட்</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>HDFS முகவரி</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>HDFS தரவுக் கோப்புறை</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>Subversion களஞ்சியம்</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>Subversion பயனர்</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault பயன்பாடு</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>Spark master-களின் எண்ணிக்கை</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>குறியீட்டு இணைப்பு</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>HA பயன்முறையின் persistence</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%2-இன் %1</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>கணுவில் வேறிடத்தில்</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -629,10 +581,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>அதில் உள்ளதை வேறு எந்தக் கணுவும் பார்க்க முடியாது.</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>அது வேலை செய்யும், ஆனால் கணுவுடன் சேர்ந்து இழக்கப்படும்.</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5451,10 +5399,6 @@
         <translation>%1 தேவை: --secrets FILE மூலம், அல்லது முனையத்தில் கேட்கும்போது கொடுக்கவும்</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>HBase-இன் ZooKeeper znode</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>வெளி Spark master</translation>
     </message>
@@ -5477,30 +5421,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>திட்டத்தைச் செயல்படுத்தவும், அல்லது நிறுவல் கோப்புறையை அப்படியே விடவும்</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>உறுப்பினர் முறை (membership scheme)</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>நிர்வாகி</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>கீஸ்டோர்</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>டிரஸ்ட்ஸ்டோர்</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>லோட் பேலன்சரின் போர்ட்</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>மின்னஞ்சல் சேவையகம்</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6953,10 +6873,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>ஒவ்வொரு பொதியின் README.md விவரிப்பது போல SVN கிளையன்ட் நூலகங்கள்</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>ஒவ்வொரு குத்தகையாளருக்கும் ஒரு கோப்புறையின் பயன்பாடு</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11951,10 +11867,6 @@ Drop the log on the row of its node.</source>
         <translation>ஒரே கணினியில் பல கணுக்கள் இயங்க இந்தக் கணுவின் போர்ட்களை மாற்றுகிறது</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>ஒரே டொமைனின் கணுக்கள் ஒரு கிளஸ்டராகும்</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>இரு ரிசீவர்களில் ஒன்று செயலில் இருக்கும், மற்றது பொறுப்பேற்கும்</translation>
     </message>
@@ -12081,14 +11993,6 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>Subversion கடவுச்சொல், ciphertool.sh அதைக் குறியாக்கம் செய்யும் வரை</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>ஆர்ட்டிஃபாக்ட்களின் Subversion களஞ்சியம்</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>Subversion பயனர்</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12333,6 +12237,86 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The most memory that the server may use</source>
         <translation>சேவையகம் பயன்படுத்தக்கூடிய அதிகபட்ச நினைவகம்</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>HBase master</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>HDFS முகவரி</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>HDFS தரவுக் கோப்புறை</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>Subversion களஞ்சியம்</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>Subversion பயனர்</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>HBase-இன் ZooKeeper znode</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>ZooKeeper போர்ட்</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>ZooKeeper குவோரம்</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>நிர்வாகி</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>கிளஸ்டர் டொமைன்</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>கீஸ்டோர்</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>மின்னஞ்சல் சேவையகம்</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>உறுப்பினர் முறை (membership scheme)</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>Spark master-களின் எண்ணிக்கை</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>HA பயன்முறையின் persistence</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>லோட் பேலன்சரின் போர்ட்</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>குறியீட்டு இணைப்பு</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>டிரஸ்ட்ஸ்டோர்</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>ஒவ்வொரு குத்தகையாளருக்கும் ஒரு கோப்புறையின் பயன்பாடு</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>பயனர் சேமிப்பகம்</translation>
     </message>
 </context>
 </TS>

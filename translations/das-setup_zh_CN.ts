@@ -470,10 +470,6 @@
         <translation>无法写入</translation>
     </message>
     <message>
-        <source>the cluster domain</source>
-        <translation>集群域</translation>
-    </message>
-    <message>
         <source>the URL parameters</source>
         <translation>URL 选项</translation>
     </message>
@@ -486,56 +482,12 @@
         <translation>存储类型</translation>
     </message>
     <message>
-        <source>the HBase master</source>
-        <translation>HBase master</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper quorum</source>
-        <translation>ZooKeeper 仲裁</translation>
-    </message>
-    <message>
-        <source>the ZooKeeper port</source>
-        <translation>ZooKeeper 端口</translation>
-    </message>
-    <message>
-        <source>the HDFS address</source>
-        <translation>HDFS 地址</translation>
-    </message>
-    <message>
-        <source>the HDFS data folder</source>
-        <translation>HDFS 数据文件夹</translation>
-    </message>
-    <message>
-        <source>the Subversion repository</source>
-        <translation>Subversion 存储库</translation>
-    </message>
-    <message>
-        <source>the Subversion user</source>
-        <translation>Subversion 用户</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault 的使用</translation>
     </message>
     <message>
-        <source>the number of Spark masters</source>
-        <translation>Spark master 数量</translation>
-    </message>
-    <message>
-        <source>the symbolic link</source>
-        <translation>符号链接</translation>
-    </message>
-    <message>
-        <source>the persistence of HA mode</source>
-        <translation>HA 模式的持久化</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%2 的%1</translation>
-    </message>
-    <message>
-        <source>elsewhere on the node</source>
-        <translation>在该节点的其他位置</translation>
     </message>
     <message>
         <source>on %1</source>
@@ -628,10 +580,6 @@
     <message>
         <source>Other nodes cannot read it.</source>
         <translation>其他节点看不到其中的内容。</translation>
-    </message>
-    <message>
-        <source>It works, but is lost with the node.</source>
-        <translation>可以使用，但会随节点一起丢失。</translation>
     </message>
     <message>
         <source>%1: the URL of %2 still contains a placeholder from the guide</source>
@@ -5449,10 +5397,6 @@
         <translation>需要 %1：请通过 --secrets FILE 提供，或在终端中按提示输入</translation>
     </message>
     <message>
-        <source>the ZooKeeper node of HBase</source>
-        <translation>HBase 的 ZooKeeper 节点</translation>
-    </message>
-    <message>
         <source>the external Spark master</source>
         <translation>外部 Spark master</translation>
     </message>
@@ -5475,30 +5419,6 @@
     <message>
         <source>Deploy the plan, or leave the node unchanged</source>
         <translation>应用计划，或保持安装目录不变</translation>
-    </message>
-    <message>
-        <source>the membership scheme</source>
-        <translation>成员方案</translation>
-    </message>
-    <message>
-        <source>the administrator</source>
-        <translation>管理员</translation>
-    </message>
-    <message>
-        <source>the keystore</source>
-        <translation>密钥库</translation>
-    </message>
-    <message>
-        <source>the truststore</source>
-        <translation>信任库</translation>
-    </message>
-    <message>
-        <source>the port of the load balancer</source>
-        <translation>负载均衡器的端口</translation>
-    </message>
-    <message>
-        <source>the mail server</source>
-        <translation>邮件服务器</translation>
     </message>
     <message>
         <source>all %1</source>
@@ -6947,10 +6867,6 @@
     <message>
         <source>SVN client libraries, as README.md of each bundle describes</source>
         <translation>SVN 客户端库，见各部署包的 README.md</translation>
-    </message>
-    <message>
-        <source>the use of a folder for each tenant</source>
-        <translation>是否为每个租户使用单独的文件夹</translation>
     </message>
     <message>
         <source>&amp;Server</source>
@@ -11860,10 +11776,6 @@ Drop the log on the row of its node.</source>
         <translation>移动此节点的端口，使一台计算机可容纳多个节点</translation>
     </message>
     <message>
-        <source>Nodes of one domain form one cluster</source>
-        <translation>同一域的节点组成一个集群</translation>
-    </message>
-    <message>
         <source>One receiver is active, the other is on standby</source>
         <translation>两个接收器中一个为主动，另一个负责接管</translation>
     </message>
@@ -11990,14 +11902,6 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The Subversion password, before ciphertool.sh encrypts it</source>
         <translation>Subversion 密码，由 ciphertool.sh 加密之前</translation>
-    </message>
-    <message>
-        <source>The Subversion repository of the artifacts</source>
-        <translation>存放构件的 Subversion 存储库</translation>
-    </message>
-    <message>
-        <source>The Subversion user</source>
-        <translation>Subversion 用户</translation>
     </message>
     <message>
         <source>The address that this node announces to the others</source>
@@ -12242,6 +12146,86 @@ Drop the log on the row of its node.</source>
     <message>
         <source>The most memory that the server may use</source>
         <translation>服务器可使用的最大内存</translation>
+    </message>
+    <message>
+        <source>the HBase master</source>
+        <translation>HBase master</translation>
+    </message>
+    <message>
+        <source>the HDFS address</source>
+        <translation>HDFS 地址</translation>
+    </message>
+    <message>
+        <source>the HDFS data folder</source>
+        <translation>HDFS 数据文件夹</translation>
+    </message>
+    <message>
+        <source>the Subversion repository</source>
+        <translation>Subversion 存储库</translation>
+    </message>
+    <message>
+        <source>the Subversion user</source>
+        <translation>Subversion 用户</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper node of HBase</source>
+        <translation>HBase 的 ZooKeeper 节点</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper port</source>
+        <translation>ZooKeeper 端口</translation>
+    </message>
+    <message>
+        <source>the ZooKeeper quorum</source>
+        <translation>ZooKeeper 仲裁</translation>
+    </message>
+    <message>
+        <source>the administrator</source>
+        <translation>管理员</translation>
+    </message>
+    <message>
+        <source>the cluster domain</source>
+        <translation>集群域</translation>
+    </message>
+    <message>
+        <source>the keystore</source>
+        <translation>密钥库</translation>
+    </message>
+    <message>
+        <source>the mail server</source>
+        <translation>邮件服务器</translation>
+    </message>
+    <message>
+        <source>the membership scheme</source>
+        <translation>成员方案</translation>
+    </message>
+    <message>
+        <source>the number of Spark masters</source>
+        <translation>Spark master 数量</translation>
+    </message>
+    <message>
+        <source>the persistence of HA mode</source>
+        <translation>HA 模式的持久化</translation>
+    </message>
+    <message>
+        <source>the port of the load balancer</source>
+        <translation>负载均衡器的端口</translation>
+    </message>
+    <message>
+        <source>the symbolic link</source>
+        <translation>符号链接</translation>
+    </message>
+    <message>
+        <source>the truststore</source>
+        <translation>信任库</translation>
+    </message>
+    <message>
+        <source>the use of a folder for each tenant</source>
+        <translation>是否为每个租户使用单独的文件夹</translation>
+    </message>
+    <message>
+        <source>the user store</source>
+        <translation>用户存储</translation>
     </message>
 </context>
 </TS>

@@ -5,10 +5,10 @@
 #include "change/computechanges.h"
 #include "change/linediff.h"
 #include "cli/secretsource.h"
-#include "import/keptsnapshots.h"
 #include "pack/snapshot.h"
 #include "plan/planvalues.h"
 #include "support/text.h"
+#include "work/keptsnapshots.h"
 
 #include <QJsonObject>
 

@@ -1,10 +1,10 @@
 #include "cli/commands.h"
 
 #include "cli/secretsource.h"
-#include "import/keptsnapshots.h"
 #include "plan/planjson.h"
 #include "rollout/remoteimport.h"
 #include "support/text.h"
+#include "work/keptsnapshots.h"
 
 #include <QDir>
 #include <QJsonObject>

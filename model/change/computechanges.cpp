@@ -3,10 +3,9 @@
 #include "change/cipheraliases.h"
 #include "change/peerfiles.h"
 #include "document/secretvalues.h"
-#include "home/datasources.h"
-#include "home/readnames.h"
+#include "home/home.h"
+#include "pack/packsurvey.h"
 #include "pack/snapshot.h"
-#include "pack/stockvalues.h"
 #include "plan/databases.h"
 #include "profile/expand.h"
 #include "profile/startline.h"
@@ -79,20 +78,22 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
 {
     QList<FileChange> files;
     for (const CopyTemplate &copy : profile.copies) {
-        for (const QMap<QString, QString> &item : facts.lists.value(copy.forEach)) {
-            const QString path = copy.to + u'/' + item[u"fileName"_s];
-            const Result<QByteArray> bytes = readRegularFile(item[u"path"_s]);
+        for (const Texts &item : facts.lists.value(copy.forEach)) {
+            const QString path = copy.to + u'/' + item[u"item.fileName"_s];
+            const Result<QByteArray> bytes = readRegularFile(item[u"item.path"_s]);
             if (!bytes)
-                return failAt(item[u"where"_s], bytes.error());
+                return failAt(item[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> present = pack.read(path);
             if (!present)
                 return tl::unexpected(present.error());
             const bool isNew = !present->has_value();
             const QByteArray before = isNew ? QByteArray() : (*present)->bytes;
             // Of jars a snapshot has the names only.
-            if (isNew ? pack.fileNames(copy.to).contains(item[u"fileName"_s]) : before == *bytes)
+            if (isNew ? pack.fileNames(copy.to).contains(item[u"item.fileName"_s])
+                      : before == *bytes)
                 continue;
-            const Change change{copy.id, 0, {}, item[u"fileName"_s], profileText(copy.why), false};
+            const Change change{copy.id, 0, {}, item[u"item.fileName"_s], profileText(copy.why),
+                                false};
             files.append({path, before, *bytes, 0644, isNew, true, {change}});
         }
     }
@@ -154,8 +155,8 @@ QList<SourceName> sourcesLeftBehind(const Facts &facts, const HomeNames &names,
     QMap<QString, SourceName> left;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         const QString url = facts.texts.value(purpose + u".url"_s);
-        if (!source.elsewhere.isEmpty() && (isNewPassword || url != source.url ||
-                                            source.user != facts.texts.value(purpose + u".user"_s)))
+        if (!source.file.isEmpty() && (isNewPassword || url != source.url ||
+                                       source.user != facts.texts.value(purpose + u".user"_s)))
             left.insert(source.name, source);
         if (!readJdbcUrl(source.url) || !facts.flags.value(purpose + u".isPlanned"_s) ||
             (!isNewPassword && isSameServer(source.url, url)))
@@ -228,11 +229,11 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
             return failAt(passwordKey(name), valid.error());
     }
     const bool isKept = m_plan.cluster.membership == Membership::Keep;
-    if ((isKept || !node.like.isEmpty()) && editedFiles(m_pack, m_profile).isEmpty() &&
+    if ((isKept || !node.like.isEmpty()) && PackFiles(m_pack, m_profile).edited().isEmpty() &&
         (!node.like.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return edited(node).map([&](NodeChanges changes) {
-        if (isKept && !m_names->hasOwnScheme && !m_names->isClustered)
+        if (isKept && !m_names->findsMembers)
             changes.objection =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
@@ -245,7 +246,8 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
 Result<NodeChanges> PackChanges::edited(const NodePlan &node)
 {
     if (!m_names) {
-        m_names = readNames(m_pack, m_profile);
+        PackFiles files(m_pack, m_profile);
+        m_names = readHome(files, m_profile).names;
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
     }
     const Facts facts = m_facts->of(node);
@@ -268,8 +270,8 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         changes.notes.append(
             Text::tr(
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")
-                .arg(source.name, m_pack.describe(m_profile.configuration + u"/datasources/"_s +
-                                                  source.elsewhere)));
+                .arg(source.name,
+                     m_pack.describe(m_profile.configuration + u"/datasources/"_s + source.file)));
     if (!m_copies) {
         Result<QList<FileChange>> copies = copiedFiles(m_profile, facts, m_pack);
         if (!copies)
@@ -364,7 +366,7 @@ QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterP
         changes.nodeId = node.id;
         if (flags.isEmpty())
             continue;
-        const QList<FileEdits> files = editsByPath(profile, factsFor(profile, plan, node, {}));
+        const QList<FileEdits> files = editsByPath(profile, factsFor(profile, plan, node));
         changes.flagsInLauncher = std::ranges::any_of(
             files, [&flags](const FileEdits &file) { return carriesStartFlags(file, flags); });
     }

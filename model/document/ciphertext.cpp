@@ -59,4 +59,11 @@ bool isEncrypted(const SourceText &source, const QString &alias)
     return !text.isEmpty() && !text.contains(u'[');
 }
 
+bool isEncrypted(const SourceText &source)
+{
+    return std::ranges::any_of(propertyEntries(source), [&source](const PropertyEntry &entry) {
+        return isEncrypted(source, entry.key);
+    });
+}
+
 } // namespace das

@@ -13,5 +13,7 @@ Result<QString> currentCipherText(const SourceText &source, const EditOp &op);
 
 /// Whether ciphertool.sh has encrypted the password of this alias.
 bool isEncrypted(const SourceText &source, const QString &alias);
+/// Whether it has encrypted any.
+bool isEncrypted(const SourceText &source);
 
 } // namespace das

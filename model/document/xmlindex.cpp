@@ -305,13 +305,14 @@ bool XmlIndex::satisfies(int id, const XmlStep &step) const
            std::all_of(step.predicates.cbegin(), step.predicates.cend(), holds);
 }
 
-QList<int> XmlIndex::find(const XmlPath &path) const
+QList<int> XmlIndex::find(const XmlPath &path, int below) const
 {
-    QList<int> found;
-    if (m_elements.isEmpty() || path.steps.isEmpty() || !satisfies(0, path.steps.first()))
-        return found;
-    found.append(0);
-    for (qsizetype i = 1; i < path.steps.size(); ++i) {
+    const bool isFromRoot = below < 0;
+    if (isFromRoot &&
+        (m_elements.isEmpty() || path.steps.isEmpty() || !satisfies(0, path.steps.first())))
+        return {};
+    QList<int> found{isFromRoot ? 0 : below};
+    for (qsizetype i = isFromRoot ? 1 : 0; i < path.steps.size(); ++i) {
         QList<int> next;
         for (const int id : std::as_const(found)) {
             for (const int child : m_elements[id].children) {

@@ -60,8 +60,8 @@ public:
     const QList<XmlElement> &elements() const { return m_elements; }
     const XmlElement &element(int id) const { return m_elements[id]; }
     const QList<XmlMark> &marks() const { return m_marks; }
-    /// The elements that the path, without its attribute, names.
-    QList<int> find(const XmlPath &path) const;
+    /// The elements that the path, without its attribute, names; it may begin below an element.
+    QList<int> find(const XmlPath &path, int below = -1) const;
     bool satisfies(int id, const XmlStep &step) const;
     /// What the text that comes of the edit keeps, for build() to go on from; may be nullptr.
     std::shared_ptr<const XmlIndex> outdatedBy(const TextEdit &edit) const;

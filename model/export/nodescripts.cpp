@@ -3,7 +3,6 @@
 #include "change/peerfiles.h"
 #include "export/connections.h"
 #include "export/nodefiles.h"
-#include "home/homefiles.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/sha256.h"
@@ -137,10 +136,9 @@ QStringList snapshotPaths(const ProductProfile &profile)
     QStringList paths =
         QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
         profile.traits.nodeIdFiles;
-    for (const QString &name : HomeFiles::names() + QStringList{u"analytics/rdbms-config.xml"_s})
-        paths.append(profile.configuration + u'/' + name);
-    for (const FileTemplate &file : profile.files)
-        paths.append(file.path);
+    paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
+    for (const EditTemplate &place : profile.places)
+        paths.append(place.path);
     return paths;
 }
 

@@ -3,110 +3,61 @@
 #include "profile/expand.h"
 #include "support/text.h"
 
-#include <algorithm>
-#include <array>
-
 namespace das {
 
 namespace {
 
-/// What a difference is called that keeps a node from its work in the cluster.
-struct IssueRow {
-    QLatin1StringView edit;
-    const char *id;
-};
-constexpr std::array kIssues{
-    IssueRow{"clustering.enable"_L1, "import.clustering.off"},
-    IssueRow{"clustering.scheme"_L1, "import.clustering.scheme"},
-    IssueRow{"sync.type"_L1, "import.sync.type"},
-    IssueRow{"sync.autoCheckout"_L1, "import.sync.checkout"},
-    IssueRow{"ha.eventSync"_L1, "import.ha.host"},
-    IssueRow{"ha.management"_L1, "import.ha.host"},
-    IssueRow{"spark.master"_L1, "import.spark.master"},
-    IssueRow{"tasks.serverCount"_L1, "import.tasks.count"},
-};
-
-/// Whether the home does not read the value, since something else is off: that is one issue.
-bool isIdle(const QString &edit, const HomeReading &home)
-{
-    return (edit.startsWith("sync."_L1) && !home.isSynchronized()) ||
-           (edit.startsWith("ha."_L1) && !home.isHaWorker) ||
-           (edit.startsWith("clustering."_L1) && edit != "clustering.enable"_L1 &&
-            !isClustered(home.values));
-}
-
 /// Whether the home says something else than the edit writes. Blanks round it seldom count, and
-/// where they do another step has found them.
-bool differs(const HomeValue &value, const EditOp &op)
+/// where they do another step has found them. Members are looked at one by one.
+bool differs(const HomeValue &value, const EditOp &op, const QString &wanted)
 {
-    const bool isOther = value.text.trimmed() != op.value.trimmed();
-    switch (op.verb) {
-    case EditVerb::Set: // what is missing is missing with the element around it
-        return value.isThere && isOther;
-    case EditVerb::Uncomment:
-        return isOther && !(value.text.isEmpty() && op.preset == op.value);
-    case EditVerb::Ensure:
+    if (op.verb == EditVerb::Ensure)
         return !value.isThere;
-    case EditVerb::SetChildren: // members are looked at one by one
-    case EditVerb::JavaOption:
-        break;
-    }
-    return false;
+    // What `set` misses is missing with the element around it.
+    return value.text.trimmed() != wanted.trimmed() &&
+           (op.verb == EditVerb::Uncomment || (op.verb == EditVerb::Set && value.isThere));
 }
 
-Issue changeIssue(qsizetype node, const HomeValue &value, const EditOp &op,
-                  const ImportNotes &notes)
+Fault changeAt(const EditTemplate &place, const HomeReading &home, const QString &present,
+               const QString &wanted)
 {
-    const QString id = notes.homes[node].id;
-    const QString present = withoutUrlPassword(value.text);
-    const QString wanted = withoutUrlPassword(op.value).simplified();
-    const QString why = profileText(op.why);
-    const auto issue = std::ranges::find(kIssues, op.id, &IssueRow::edit);
-    const bool isGuess = op.id == "tasks.serverCount"_L1 && !notes.homes[node].rolesAreKnown;
-    if (issue != kIssues.end() && !isGuess)
-        return {QString::fromLatin1(issue->id),
-                Severity::Error,
-                nodeWhere(node),
-                Text::tr("%1 has \"%2\", but needs \"%3\"").arg(id, present, wanted),
-                why + u'.',
-                {Text::tr("Set \"%1\" there").arg(wanted)},
-                value.place};
-    const QString message =
-        present.isEmpty() ? Text::tr("%1: `das-setup apply` would write \"%2\"").arg(id, wanted)
-                          : Text::tr("%1: `das-setup apply` would change \"%2\" to \"%3\"")
-                                .arg(id, present, wanted);
+    const QString why = profileText(place.op.why);
+    const bool isGuess = place.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
+    if (!place.issue.isEmpty() && place.what.isEmpty() && !isGuess)
+        return {place.issue,
+                Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, present, wanted),
+                why + u'.', Text::tr("Set \"%1\" there").arg(wanted)};
     return {u"import.change"_s,
-            Severity::Hint,
-            nodeWhere(node),
-            message,
+            present.isEmpty()
+                ? Text::tr("%1: `das-setup apply` would write \"%2\"").arg(home.id, wanted)
+                : Text::tr("%1: `das-setup apply` would change \"%2\" to \"%3\"")
+                      .arg(home.id, present, wanted),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(why),
-            {Text::tr("Deploy the plan, or leave the node unchanged")},
-            value.place};
-}
-
-void compareHome(const ClusterPlan &plan, qsizetype node, ImportNotes &notes)
-{
-    static const Secrets none;
-    const HomeReading &home = notes.homes[node];
-    const Facts facts = FactsOfNodes(notes.profile, plan, none, home.names).of(plan.nodes[node]);
-    for (const FileTemplate &file : notes.profile.files) {
-        for (const EditOp &op : facts.hold(file.when) ? expand(file, facts) : QList<EditOp>()) {
-            const auto value = home.values.constFind(op.id);
-            if (op.secret || value == home.values.cend() || value->isInVault ||
-                value->place.line == 0 || isIdle(op.id, home) || !differs(*value, op))
-                continue;
-            if (!notes.isTold(value->place))
-                notes.find(changeIssue(node, *value, op, notes));
-        }
-    }
+            Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};
 }
 
 } // namespace
 
-void findChanges(const ClusterPlan &plan, ImportNotes &notes)
+void findChanges(Import &import)
 {
-    for (const qsizetype node : notes.configured())
-        compareHome(plan, node, notes);
+    for (const HomeReading &home : std::as_const(import.homes)) {
+        const Facts facts = FactsOfNodes(import.profile, import.plan, {}, home.names)
+                                .of(import.plan.nodes[home.index]);
+        for (const EditTemplate &place : import.profile.places) {
+            const QString &id = place.op.id;
+            const HomeValue value = home.at(id);
+            const bool isAlone = !home.isClustered && id.startsWith("clustering."_L1) &&
+                                 id != "clustering.enable"_L1;
+            if (place.op.why.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
+                isAlone || home.ignores(id) || !facts.hold(place.when))
+                continue;
+            const QString wanted = filledIn(place.op.value, facts);
+            if (differs(value, place.op, wanted) && !import.isTold(value.place))
+                import.add(home, value.place,
+                           changeAt(place, home, withoutUrlPassword(value.text),
+                                    withoutUrlPassword(wanted).simplified()));
+        }
+    }
 }
 
 } // namespace das

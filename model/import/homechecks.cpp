@@ -1,6 +1,6 @@
 #include "import/homereading.h"
 
-#include "home/homevalues.h"
+#include "plan/databases.h"
 #include "support/text.h"
 
 #include <algorithm>
@@ -9,128 +9,235 @@ namespace das {
 
 namespace {
 
-/// Elements of which the product reads one: that of the last place, and what else stands there.
-struct Repeated {
-    QString name;
-    Place counts;
-    Place other;
-};
-
-/// The first element on the way to `at` that stands several times.
-std::optional<Repeated> repeatedOnWay(const HomeXml &xml, const XmlPath &at)
+/// What the product does not read as it was meant.
+void checkFiles(Import &import, const HomeReading &home)
 {
-    for (qsizetype steps = 2; steps <= at.steps.size(); ++steps) {
-        const XmlStep &step = at.steps[steps - 1];
-        const QList<int> found = xml.index.find({at.steps.first(steps), {}});
-        if (found.size() < 2)
-            continue;
-        // Of parameters the last counts (facts: files, repeated elements).
-        const bool isLast = step.name == "parameter"_L1;
-        return Repeated{step.predicates.isEmpty() ? step.name : step.predicates.first().value,
-                        xml.placeOf(isLast ? found.last() : found.first()),
-                        xml.placeOf(isLast ? found.first() : found.last())};
+    for (const QString &path : home.survey.missing)
+        import.add(home, {home.path + u'/' + path, 0},
+                   {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
+                    Text::tr("Every pack of %1 contains it.").arg(import.profile.title),
+                    Text::tr("Copy it from the pack")});
+    for (const auto &[other, line] : home.repeated) {
+        if (!import.isTold(other.place))
+            import.add(home, other.place,
+                       {u"import.value.twice"_s,
+                        Text::tr("%1: %2 exists twice").arg(home.id, other.text),
+                        Text::tr("The product uses line %1.").arg(line),
+                        Text::tr("Remove the other one"), Severity::Warning});
     }
-    return std::nullopt;
-}
-
-void checkOnce(const HomeFiles &files, qsizetype node, ImportNotes &notes)
-{
-    QList<Place> told;
-    for (const FileTemplate &file : notes.profile.files) {
-        const QString name = file.path.section(u'/', -1);
-        const HomeXml *xml = name == "carbon.xml"_L1  ? files.xml(name)
-                             : name == "axis2.xml"_L1 ? files.xml(u"axis2/axis2.xml"_s)
-                                                      : nullptr;
-        for (const EditTemplate &edit : xml == nullptr ? QList<EditTemplate>() : file.edits) {
-            const auto found = repeatedOnWay(*xml, parseXmlPath(edit.op.at).value_or(XmlPath()));
-            if (!found || told.contains(found->other))
-                continue;
-            told.append(found->other);
-            notes.addIssue(node, found->other,
-                           {"import.value.twice",
-                            Text::tr("%1: %2 exists twice").arg(notes.homes[node].id, found->name),
-                            Text::tr("The product uses line %1.").arg(found->counts.line),
-                            Text::tr("Remove the other one"), Severity::Warning});
-        }
-    }
-}
-
-/// A second one of the same name stops the loading of all (facts: files, datasource files).
-void checkDataSources(qsizetype node, ImportNotes &notes)
-{
-    const HomeReading &home = notes.homes[node];
-    for (const DataSource &source : home.sources) {
-        const DataSource *first = dataSourceNamed(home.sources, source.name);
-        if (first == &source || first == nullptr)
-            continue;
-        notes.addIssue(
-            node, source.place,
-            {"import.datasource.twice",
-             Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
-             Text::tr("The first is in %1, line %2. The server then loads no further datasource.")
-                 .arg(first->place.file, QString::number(first->place.line)),
-             Text::tr("Remove one of them")});
-    }
-}
-
-Fault gluedProperty(const QString &id, const QString &key)
-{
-    return {"import.spark.blank", Text::tr("%1: %2 is not separated from its value").arg(id, key),
-            Text::tr("The server ignores the line."), Text::tr("Add a space after %1").arg(key)};
-}
-
-void checkSpark(qsizetype node, ImportNotes &notes)
-{
-    const HomeReading &home = notes.homes[node];
-    for (const HomeValue &glued :
+    for (const HomeValue &key :
          home.roles.testFlag(Role::Analyzer) ? home.glued : QList<HomeValue>())
-        notes.addIssue(node, glued.place, gluedProperty(home.id, glued.text));
+        import.add(home, key.place,
+                   {u"import.spark.blank"_s,
+                    Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
+                    Text::tr("The server ignores the line."),
+                    Text::tr("Add a space after %1").arg(key.text)});
+    // (facts: files, datasource files)
+    for (const DataSource &source : home.sources) {
+        const DataSource *first = home.sourceBy(&SourceName::name, source.name);
+        if (first != &source && first != nullptr)
+            import.add(
+                home, source.place,
+                {u"import.datasource.twice"_s,
+                 Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
+                 Text::tr(
+                     "The first is in %1, line %2. The server then loads no further datasource.")
+                     .arg(first->place.file, QString::number(first->place.line)),
+                 Text::tr("Remove one of them")});
+    }
 }
 
-void checkRoles(qsizetype node, ImportNotes &notes)
+/// `what` names a datasource that is not there, or none.
+void addNoSource(Import &import, const HomeReading &home, const QString &what,
+                 const HomeValue &name)
 {
-    const HomeReading &home = notes.homes[node];
-    if (!home.rolesAreKnown)
-        notes.addIssue(
-            node, {home.home, 0},
-            {"import.roles.unknown",
-             Text::tr("The roles of %1 are only in its start command. DAS Setup assumes %2")
-                 .arg(home.id, roleNames(home.roles).join(u", "_s)),
-             Text::tr("A node that starts without options has all roles."),
-             Text::tr("Correct the roles in the plan"), Severity::Warning});
+    import.add(home, name.place,
+               name.text.isEmpty()
+                   ? Fault{u"import.datasource.unnamed"_s,
+                           Text::tr("%1: %2 has no datasource").arg(home.id, what),
+                           Text::tr("The element is missing or misspelled."),
+                           Text::tr("Enter a datasource; `das-setup diff` shows where")}
+                   : Fault{u"import.datasource.missing"_s,
+                           Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
+                               .arg(home.id, what, name.text),
+                           Text::tr("It may be in a comment, or have another name."),
+                           Text::tr("Enter an existing datasource")});
 }
 
-Fault stockHome(const QString &id, const ProductProfile &profile)
+void checkReferences(Import &import, const HomeReading &home)
 {
-    return {"import.home.stock", Text::tr("%1 is an original %2").arg(id, profile.title),
-            Text::tr("It is not configured for a cluster."),
-            Text::tr("Configure it, or do not import it")};
+    const DataSource *own = home.sourceFor(kLocalKey);
+    if (own == nullptr)
+        addNoSource(import, home, Text::tr("its own registry"), home.references[kLocalKey]);
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const HomeValue name = home.references.value(shared.key);
+        const DataSource *source = home.sourceFor(shared.key);
+        if (source == nullptr && home.references.contains(shared.key))
+            addNoSource(import, home, Text::tr(shared.owner), name);
+        else if (source != nullptr && source == own)
+            import.add(
+                home, name.place,
+                {u"import.database.local"_s,
+                 Text::tr("%1 keeps %2 in its own database").arg(home.id, Text::tr(shared.owner)),
+                 Text::tr("\"%1\" is what this node's registry uses.").arg(name.text),
+                 Text::tr("Enter the datasource that all nodes share")});
+    }
+}
+
+/// A datasource alone does nothing: analytics-config.xml has to name it (facts: event store,
+/// stores).
+void checkStores(Import &import, const HomeReading &home)
+{
+    QSet<QString> used;
+    for (const Store &store : home.stores) {
+        const DataSource *source = home.sourceBy(&SourceName::name, store.dataSource.text);
+        if (source == nullptr && !import.isTold(store.dataSource.place))
+            addNoSource(import, home, store.name, store.dataSource);
+        else if (source != nullptr && isEmbeddedUrl(source->url) &&
+                 !import.isTold(source->urlValue.place))
+            import.add(home, source->urlValue.place, embeddedFault(home, source->name, true));
+        used.insert(store.dataSource.text);
+    }
+    for (const DataSource &source : home.sources) {
+        if (source.type == "HBASE"_L1 && !used.contains(source.name))
+            import.add(home, source.place,
+                       {u"import.datasource.unused"_s,
+                        Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
+                        Text::tr("The events do not go to HBase."),
+                        Text::tr("Enter it in analytics-config.xml, or remove it")});
+        else if (used.contains(source.name) &&
+                 (source.type == "HBASE"_L1 || source.type == "HDFS"_L1) &&
+                 !home.at(source.type.toLower() + u".provider"_s).isThere)
+            import.add(
+                home, source.place,
+                {u"import.provider.missing"_s,
+                 Text::tr("%1: the type %2 has no provider").arg(home.id, source.type),
+                 Text::tr("The provider is missing or in a comment, so the server cannot open %1.")
+                     .arg(source.name),
+                 Text::tr("Add the provider to analytics-datasources.xml, or remove the comment "
+                          "around it")});
+    }
+}
+
+void checkMount(Import &import, const HomeReading &home, const QString &path)
+{
+    const Mount mount = home.mountAt(path);
+    if (!mount.path.isThere)
+        return import.add(home, home.at(u"registry.mount."_s + path.section(u'/', -1)).place,
+                          {u"import.mount.missing"_s,
+                           Text::tr("%1 does not mount %2").arg(home.id, path),
+                           Text::tr("It does not share that part of the registry."),
+                           Text::tr("Add the mount; `das-setup diff` shows it")});
+    const bool hasInstance = mount.configuration.isThere;
+    const QString reason =
+        hasInstance ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
+                          .arg(mount.configuration.text)
+        : mount.instance.isThere ? Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.")
+                                       .arg(mount.instance.text)
+                                 : Text::tr("Its instanceId is missing.");
+    if (!mount.dataSource.isThere)
+        import.add(
+            home, (hasInstance ? mount.configuration : mount.instance).place,
+            {u"import.mount.broken"_s,
+             Text::tr("%1: the mount of %2 has no database").arg(home.id, path), reason,
+             Text::tr("Use the same name for both. Data in the local registry stays there")});
+}
+
+void checkMounts(Import &import, const HomeReading &home)
+{
+    checkMount(import, home, kGovernanceMount);
+    checkMount(import, home, kConfigMount);
+    // (facts: registry, duplicates)
+    for (const Mount &mount : home.mounts) {
+        if (const Place first = home.mountAt(mount.path.text).path.place; first != mount.path.place)
+            import.add(home, mount.path.place,
+                       {u"import.mount.twice"_s,
+                        Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
+                        Text::tr("The first is in line %1. The registry then does not start.")
+                            .arg(first.line),
+                        Text::tr("Remove one of the two")});
+    }
+    // The product looks at it only where an instance has no dbConfig (facts: registry, cacheid).
+    const Mount mount = home.mounts.value(0);
+    const DataSource *source = home.sourceBy(&SourceName::jndiName, mount.dataSource.text);
+    if (source != nullptr && mount.cacheId.isThere && !mount.hasCacheId && !source->url.isEmpty() &&
+        source->userValue.alias.isEmpty() && withoutUrlPassword(source->url) == source->url)
+        import.add(
+            home, mount.cacheId.place,
+            {u"import.mount.cache-id"_s,
+             Text::tr("%1: the cacheId is not the user and URL of %2").arg(home.id, source->name),
+             Text::tr("It has no effect together with a dbConfig."), Text::tr("Nothing to do"),
+             Severity::Hint});
+}
+
+/// HA mode belongs on two receivers, and nowhere else (facts: event processing, two receivers).
+void checkHa(Import &import)
+{
+    QList<const HomeReading *> without;
+    qsizetype workers = 0;
+    for (const HomeReading &home : std::as_const(import.homes)) {
+        const bool isReceiver = home.roles.testFlag(Role::Receiver);
+        if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
+            without.append(&home);
+        else if (home.isHaWorker && !isReceiver)
+            import.add(home, home.mode.place,
+                       {u"import.ha.role"_s,
+                        Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
+                        Text::tr("It may become active instead of a receiver."),
+                        Text::tr("Turn off HA mode there")});
+        else if (home.isHaWorker && ++workers > 2)
+            import.add(home, home.mode.place,
+                       {u"import.ha.many"_s,
+                        Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
+                        Text::tr("It publishes each event again."),
+                        Text::tr("Turn off HA mode there")});
+    }
+    if (workers >= 2 || import.plan.nodesWith(Role::Receiver).size() < 2)
+        return;
+    for (const HomeReading *home : std::as_const(without))
+        import.add(
+            *home, home->mode.place,
+            {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
+             home->mode.isThere
+                 ? Text::tr(
+                       "The mode \"%1\" is enabled first, so each receiver publishes every event.")
+                       .arg(home->mode.text)
+                 : Text::tr("No mode is enabled, so each receiver publishes every event."),
+             Text::tr("Enable the mode HA, and disable the modes before it")});
 }
 
 } // namespace
 
-void checkFiles(const HomeFiles &files, qsizetype node, ImportNotes &notes)
+Fault embeddedFault(const HomeReading &home, const QString &source, bool isShared)
 {
-    const HomeReading &home = notes.homes[node];
-    for (const QString &path : home.survey.missing)
-        notes.addIssue(node, {home.home + u'/' + path, 0},
-                       {"import.file.missing", Text::tr("%1 has no %2").arg(home.id, path),
-                        Text::tr("Every pack of %1 contains it.").arg(notes.profile.title),
-                        Text::tr("Copy it from the pack")});
-    checkOnce(files, node, notes);
-    checkDataSources(node, notes);
+    return {
+        isShared ? u"import.database.embedded"_s : u"import.database.own-file"_s,
+        Text::tr("%1: %2 is an H2 file on that node only").arg(home.id, source),
+        isShared ? Text::tr("Other nodes cannot read it.")
+                 : Text::tr("The other nodes use a server. It works, but is lost with the node."),
+        Text::tr("Use a database on the server"), isShared ? Severity::Error : Severity::Warning};
 }
 
-void checkHomes(ImportNotes &notes)
+void checkHomes(Import &import)
 {
-    for (qsizetype i = 0; i < notes.homes.size(); ++i) {
-        const HomeReading &home = notes.homes[i];
-        if (home.isStock)
-            notes.addIssue(i, {home.home, 0}, stockHome(home.id, notes.profile));
-    }
-    for (const qsizetype i : notes.configured()) {
-        checkSpark(i, notes);
-        checkRoles(i, notes);
+    checkHa(import);
+    for (const HomeReading &home : std::as_const(import.homes)) {
+        checkReferences(import, home);
+        checkStores(import, home);
+        checkMounts(import, home);
+        checkFiles(import, home);
+        if (!home.rolesAreKnown)
+            import.add(
+                home, {home.path, 0},
+                {u"import.roles.unknown"_s,
+                 Text::tr("The roles of %1 are only in its start command. DAS Setup assumes %2")
+                     .arg(home.id, roleNames(home.roles).join(u", "_s)),
+                 Text::tr("A node that starts without options has all roles."),
+                 Text::tr("Correct the roles in the plan"), Severity::Warning});
+        if (home.snapshot != nullptr && !home.snapshot->isRunning)
+            import.add(home, {home.snapshot->host + u':' + home.path, 0},
+                       {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
+                        QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
     }
 }
 

@@ -1,164 +1,105 @@
 #pragma once
 
-#include "home/datasources.h"
-#include "home/homevalues.h"
+#include "home/home.h"
+#include "import/importhomes.h"
 #include "pack/packsurvey.h"
-#include "plan/issue.h"
-#include "plan/settings.h"
-
-#include <QHash>
-#include <QMap>
-#include <QSet>
-
-#include <optional>
+#include "pack/snapshot.h"
 
 namespace das {
 
 /// What is kept of a home when its files are closed again.
-struct HomeReading {
-    QString home;
-    QString snapshot; ///< the file that it was read from, if any
-    QString host;     ///< as that says
-    QString id;
-    HomeValues values;
-    HomeNames names; ///< but for the members
-    QList<DataSource> sources;
-    QList<Member> members;
-    HomeValue mode;                 ///< of the event processor
-    bool isHaWorker = false;        ///< that mode is HA
-    std::optional<Roles> toldRoles; ///< by the server, its launcher or the last deployed plan
-    QList<HomeValue> glued;         ///< lines of Spark's settings without a blank
-    Roles roles;
+struct HomeReading : Home {
+    qsizetype index = 0; ///< of its node in the plan
+    QString id = {};
+    QString path = {};
+    const Snapshot *snapshot = nullptr;
+    QMap<QString, HomeValue> values = {}; ///< at the places of the profile, by their ids
+    QList<HomeValue> glued = {};          ///< keys of Spark's settings without a blank behind them
+    /// Elements that stand twice: the one that the product ignores, and the line that it uses.
+    QList<std::pair<HomeValue, qint64>> repeated = {};
+    std::optional<Roles> toldRoles = {}; ///< by the server, its launcher or the last deployed plan
+    Roles roles = {};
     bool rolesAreKnown = true; ///< else `roles` is what nothing speaks against
-    bool isStock = false;      ///< as it was unpacked: it says nothing of a cluster
-    PackSurvey survey;
+    PackSurvey survey = {};
 
-    /// What stands where the edit of that id writes.
-    HomeValue at(const QString &edit) const { return values.value(edit); }
-    bool isSynchronized() const { return at("sync.enabled"_L1).text == "true"_L1; }
+    HomeValue at(const QString &place) const { return values.value(place); }
+    QString endpoint() const
+    {
+        return at(u"clustering.host"_s).text + u':' + at(u"clustering.port"_s).text;
+    }
+    /// Whether it does not read that place, since something else is off: that is one issue.
+    bool ignores(const QString &place) const;
 };
 
-/// What one home says of a value that all of them share.
+/// What one home says of a value.
 struct Observation {
-    qsizetype node = 0;
+    const HomeReading *home = nullptr;
     HomeValue value;
-    QString of; ///< the datasource or store it belongs to; empty where there is just one
+    QString of = {}; ///< the datasource or store it belongs to; empty where there is just one
 };
-
-/// By the key of the plan, or another name where the plan has no such value.
-using Observations = QMap<QString, QList<Observation>>;
+using Observations = QList<Observation>;
 
 /// What is wrong with one home.
 struct Fault {
-    const char *id;
+    QString id;
     QString message;
     QString detail;
     QString fix;
     Severity severity = Severity::Error;
 };
 
-/// A setting of the homes, for somebody who wants to know what became of it.
-struct HomeSetting {
-    QString name; ///< "the cluster domain"
-    QString value;
-    QString where;          ///< "all 7", "node1, node2"
-    QString file;           ///< "carbon.xml"
-    bool isPlanned = false; ///< the plan has it; else it stays as it is, whatever is written
-
-    bool operator==(const HomeSetting &) const = default;
-};
-
-/// What all functions of the import add to.
-struct ImportNotes {
+/// What all steps of the import add to.
+struct Import : ImportedCluster {
     const ProductProfile &profile;
-    const QList<HomeReading> &homes;
-    Observations observations;
-    QMap<QString, Place> places; ///< of the plan's values, by their keys
-    QList<Issue> issues;
-    QHash<QStringList, qsizetype> causes; ///< of disagreements, each with the index of its issue
-    QList<HomeSetting> settings;
-    QSet<QString> endpoints = {}; ///< of members: each node lists the same ones
-    QString quorumMember = {};    ///< endpoint of a member that is not a node of the plan
-    QList<Place> alsoTold = {};   ///< by the issue of another place
+    QList<HomeReading> homes = {};          ///< once they have roles, without the stock ones
+    QMap<QString, Place> places = {};       ///< of the plan's values, by their keys
+    QHash<QStringList, qsizetype> causes{}; ///< of disagreements, each with the index of its issue
+    QList<Place> alsoTold = {};             ///< by the issue of another place
+    QString quorumMember = {};              ///< endpoint of a member that is not a node of the plan
 
-    /// Notes it once for each place. Ask for one node after the other.
-    void see(qsizetype node, const QString &key, const HomeValue &value, const QString &of = {});
-    void find(const Issue &issue) { issues.append(issue); }
-    void addIssue(qsizetype node, const Place &place, const Fault &fault);
+    void add(const HomeReading &home, const Place &place, const Fault &fault);
     bool isTold(const Place &place) const;
-    /// The homes that were configured, by their place in `homes`.
-    QList<qsizetype> configured() const;
+    /// What each home says that reads that place of the profile.
+    Observations observe(const QString &place) const;
+    /// What most of them say; each that says something else is an issue `id`. `what`: "the cluster
+    /// domain"; `where`: its key, if the plan has one.
+    HomeValue agreeOn(const Observations &seen, const QString &id, const QString &what,
+                      const QString &where = {});
+    /// Lists each value that is not `usual` among the settings.
+    void list(const QString &what, const Observations &seen, bool isPlanned,
+              const QString &usual = {});
 };
 
-/// "nodes/2"
-QString nodeWhere(qsizetype node);
+/// The value that is seen most often; of equally many the first.
+HomeValue majorityOf(const Observations &seen);
+/// Whether some are seen, and all say the same.
+bool isUnanimous(const Observations &seen);
+/// `isShared`: other nodes have to read that datasource.
+Fault embeddedFault(const HomeReading &home, const QString &source, bool isShared);
 
-/// The settings of a node that an edit of the profile writes as they are, each with the id of the
-/// first such edit.
-QList<std::pair<const Setting *, QString>> writtenSettings(const ProductProfile &profile);
+// The steps of the import, in their order.
 
-// The steps of the import, in their order. The first ones read one home after the other, while its
-// files are open.
-
+/// Reads one home; `index` is left open. Fails on a file that cannot be read.
+Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &profile);
+/// What the options of a server that runs tell, else those in its launcher (facts: launcher,
+/// flags).
+std::optional<Roles> rolesByOptions(PackFiles &files, const Snapshot *snapshot);
 /// Gives each home the id of its node: the nearest folder name, or that of its host, that tells the
 /// homes apart, else "node1" and so on. Ids are unique, and the same for the same folders.
 void nameNodes(QList<HomeReading> &homes);
 /// Gives each home its roles, and the pattern they make. What a node does stands in its start line,
-/// which no home holds; the launcher's own flags, the names of the folders and what only some
-/// roles need configured tell most of it.
+/// which no home holds; options, the names of folders and what only some roles need tell most.
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
-/// What the flags of the launcher's java command tell (facts: launcher, flags).
-std::optional<Roles> rolesByLauncher(const HomeFiles &files);
-/// What these options of a server that runs tell.
-Roles rolesByOptions(const QStringList &options);
-/// Adds the node of a home to the plan, its roles apart.
-void readNode(const HomeReading &home, ClusterPlan &plan, ImportNotes &notes);
-/// Notes the databases and stores that the home uses, and fills in the node's own. A datasource
-/// that is missing, embedded or hidden is an issue.
-void readDatabases(const HomeFiles &files, qsizetype node, ClusterPlan &plan, ImportNotes &notes);
-/// Notes what the home mounts of the shared registry. A mount that is missing, or that leads to no
-/// datasource, is an issue.
-void readMounts(const HomeFiles &files, qsizetype node, ImportNotes &notes);
-/// What the product does not read as it was meant: files that are missing, values that stand twice.
-void checkFiles(const HomeFiles &files, qsizetype node, ImportNotes &notes);
-/// Makes what most homes say the plan, and an issue of each that says something else. Of equally
-/// many the first home has its way.
-void agreeOnPlan(ClusterPlan &plan, ImportNotes &notes);
-/// Takes into the plan where the configuration registry lies, and how all mounts are made, where
-/// that is not as usual.
-void planMounts(ClusterPlan &plan, const ImportNotes &notes);
-/// What makes the nodes one cluster: clustering itself, the members, and who commits, which goes
-/// into the plan.
-void checkCluster(ClusterPlan &plan, ImportNotes &notes);
-/// HA mode belongs on two receivers, and nowhere else (facts: event processing, two receivers).
-void checkHa(const ClusterPlan &plan, ImportNotes &notes);
-/// What no home can say, and what no plan speaks of.
-void checkHomes(ImportNotes &notes);
-/// Compares what the homes say with what the plan would write there: what keeps a node from its
-/// work is an error, all else a hint. Call last: what is an issue already is not told again.
-void findChanges(const ClusterPlan &plan, ImportNotes &notes);
-
-/// Adds what is each node's own, and what plans do not speak of and is not as in a stock pack. Call
-/// behind all that agree on values: those are there already.
-void findSettings(ImportNotes &notes);
-/// One value, as these homes have it.
-HomeSetting settingOf(const QString &name, const QList<Observation> &observations,
-                      const ImportNotes &notes, bool isPlanned);
-
-/// A value that all homes share.
-struct SharedValue {
-    QString key;            ///< of its sightings
-    const char *id;         ///< of the issue where a home says something else
-    QString what;           ///< "the cluster domain"
-    QString where;          ///< key of the plan; empty: the node
-    bool mayDiffer = false; ///< each node may have it otherwise
-};
-/// What most homes say, if any does; each that says something else is an issue.
-std::optional<QString> agreeOn(const SharedValue &value, ImportNotes &notes);
-/// The value that most sightings have; of equally many the first.
-QString majorityOf(const QList<Observation> &observations);
-/// Makes it the value of that key; one that the plan cannot hold, such as a port that is not a
-/// number, is an issue.
-void takeValue(ClusterPlan &plan, const QString &where, const HomeValue &found, ImportNotes &notes);
+/// Follows the edits of the profile backwards: each that writes a setting gives it to the plan.
+void takeSettings(Import &import);
+/// Makes connections and databases of what most homes say of each purpose.
+void takeDatabases(Import &import);
+/// Checks who lists whom, and takes how the nodes find each other.
+void takeMembers(Import &import);
+/// What keeps a home from its work and is no difference to the plan.
+void checkHomes(Import &import);
+/// Compares the homes with what the plan would write there: a difference at a place with an `issue`
+/// is an error, all else a hint. What is an issue already is not told again.
+void findChanges(Import &import);
 
 } // namespace das

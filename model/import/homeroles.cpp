@@ -1,10 +1,8 @@
 #include "import/homereading.h"
 
 #include <QRegularExpression>
-#include <QSet>
 
 #include <algorithm>
-#include <utility>
 
 namespace das {
 
@@ -20,30 +18,13 @@ QString asId(const QString &folder)
     return QString(folder).replace(notAllowed, u"-"_s).remove(notFirst).left(60);
 }
 
-bool isOfProduct(const QString &folder)
-{
-    return folder.startsWith("wso2"_L1, Qt::CaseInsensitive) || folder.isEmpty();
-}
-
-/// The folder names of all homes that stand `above` folders over the home's own.
-QStringList folderNames(const QList<HomeReading> &homes, qsizetype above)
-{
-    QStringList names;
-    for (const HomeReading &home : homes)
-        names.append(asId(home.home.section(u'/', -1 - above, -1 - above)));
-    return names;
-}
-
 bool tellApart(const QStringList &names)
 {
     QSet<QString> seen;
-    if (names.size() == 1)
-        return !isOfProduct(names.first());
-    return std::ranges::none_of(names, [&seen](const QString &name) {
-        const bool isTaken = seen.contains(name.toLower());
+    for (const QString &name : names)
         seen.insert(name.toLower());
-        return isTaken || name.isEmpty();
-    });
+    const bool isOfProduct = names.size() == 1 && seen.cbegin()->startsWith("wso2"_L1);
+    return seen.size() == names.size() && !seen.contains(QString()) && !isOfProduct;
 }
 
 std::optional<Roles> rolesByName(const QString &id)
@@ -60,8 +41,7 @@ std::optional<Roles> rolesByName(const QString &id)
 bool hasSparkSettings(const HomeReading &home)
 {
     const HomeValue count = home.at("spark.masterCount"_L1);
-    return home.at("spark.symbolicLink"_L1).isThere ||
-           (count.isThere && count.text.trimmed() != "1"_L1);
+    return home.at("spark.symbolicLink"_L1).isThere || (count.isThere && count.text != "1"_L1);
 }
 
 /// Also where a mode before it was left on, and counts.
@@ -102,60 +82,42 @@ bool isPair(const QList<HomeReading> &homes)
                              (workers == 1 || std::ranges::all_of(homes, isTold))));
 }
 
-const QStringList kRoleFlags{u"disableEventSink"_s, u"disableIndexing"_s,
-                             u"disableAnalyticsEngine"_s};
-
-/// A dashboard is not among what they turn off.
-Roles rolesByFlags(const QStringList &flags)
-{
-    if (flags.isEmpty())
-        return kAllRoles;
-    Roles roles;
-    roles.setFlag(Role::Receiver, !flags.contains(kRoleFlags[0]));
-    roles.setFlag(Role::Indexer, !flags.contains(kRoleFlags[1]));
-    roles.setFlag(Role::Analyzer, !flags.contains(kRoleFlags[2]));
-    return roles == Roles() ? Roles(Role::Dashboard) : roles;
-}
-
 } // namespace
 
-std::optional<Roles> rolesByLauncher(const HomeFiles &files)
+std::optional<Roles> rolesByOptions(PackFiles &files, const Snapshot *snapshot)
 {
-    QStringList flags = kRoleFlags;
-    flags.removeIf([&files](const QString &flag) {
-        return files.javaOption(u"-D"_s + flag).text != "true"_L1;
-    });
-    return flags.isEmpty() ? std::nullopt : std::optional(rolesByFlags(flags));
-}
-
-/// Of two with one name the last counts (facts: launcher, role options).
-Roles rolesByOptions(const QStringList &options)
-{
-    QStringList flags = kRoleFlags;
-    flags.removeIf([&options](const QString &flag) {
-        return options.lastIndexOf(u"-D%1=true"_s.arg(flag)) <=
-               options.lastIndexOf(u"-D%1=false"_s.arg(flag));
-    });
-    return rolesByFlags(flags);
+    const bool isRunning = snapshot != nullptr && snapshot->isRunning;
+    const auto isOff = [&](const QString &option) {
+        // Of two with one name the last counts (facts: launcher, role options).
+        if (isRunning)
+            return snapshot->options.lastIndexOf(option + u"=true"_s) >
+                   snapshot->options.lastIndexOf(option + u"=false"_s);
+        return files.javaOption(option).text == "true"_L1;
+    };
+    Roles roles;
+    roles.setFlag(Role::Receiver, !isOff(u"-DdisableEventSink"_s));
+    roles.setFlag(Role::Indexer, !isOff(u"-DdisableIndexing"_s));
+    roles.setFlag(Role::Analyzer, !isOff(u"-DdisableAnalyticsEngine"_s));
+    if ((roles | Role::Dashboard) == kAllRoles) // no option turns a dashboard off
+        return isRunning ? std::optional(kAllRoles) : std::nullopt;
+    return roles == Roles() ? Roles(Role::Dashboard) : roles;
 }
 
 void nameNodes(QList<HomeReading> &homes)
 {
-    constexpr qsizetype kFolders = 4;
-    QList<QStringList> choices{folderNames(homes, 0), {}};
-    for (const HomeReading &home : homes)
-        choices.last().append(asId(home.host.section(u'.', 0, 0)));
-    for (qsizetype above = 1; above < kFolders; ++above)
-        choices.append(folderNames(homes, above));
-    for (const QStringList &names : std::as_const(choices)) {
-        if (!tellApart(names))
-            continue;
-        for (qsizetype i = 0; i < homes.size(); ++i)
-            homes[i].id = names[i];
-        return;
+    QList<QStringList> choices(6);
+    for (const HomeReading &home : homes) {
+        const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
+        const auto folder = [&home](int from) { return home.path.section(u'/', -from, -from); };
+        const QStringList names{folder(1), host.section(u'.', 0, 0),
+                                folder(2), folder(3),
+                                folder(4), u"node%1"_s.arg(choices.first().size() + 1)};
+        for (qsizetype i = 0; i < names.size(); ++i)
+            choices[i].append(asId(names[i]));
     }
+    const QStringList ids = *std::ranges::find_if(choices, tellApart);
     for (qsizetype i = 0; i < homes.size(); ++i)
-        homes[i].id = u"node"_s + QString::number(i + 1);
+        homes[i].id = ids[i];
 }
 
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
@@ -177,10 +139,8 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
     };
     if (std::ranges::none_of(homes, hasDashboard) && !homes.isEmpty() && homes.last().toldRoles)
         homes.last().roles |= Role::Dashboard;
-    const bool isOneEach = std::ranges::all_of(homes, [](const HomeReading &home) {
-        return std::ranges::count_if(allRoles(),
-                                     [&home](Role role) { return home.roles.testFlag(role); }) == 1;
-    });
+    const bool isOneEach = std::ranges::all_of(
+        homes, [](const HomeReading &home) { return rolesOf(home.roles).size() == 1; });
     return isOneEach ? Pattern::FullyDistributed : Pattern::Custom;
 }
 

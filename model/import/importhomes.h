@@ -1,9 +1,8 @@
 #pragma once
 
-#include "import/homereading.h"
 #include "pack/packsource.h"
-
-#include <QStringList>
+#include "plan/issue.h"
+#include "profile/productprofile.h"
 
 #include <memory>
 #include <vector>
@@ -34,6 +33,17 @@ struct UnsupportedHome {
 tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
                                                      const QString &product = {});
 
+/// A setting of the homes, for somebody who wants to know what became of it.
+struct HomeSetting {
+    QString name; ///< "the cluster domain"
+    QString value;
+    QString where;          ///< "all 7", "node1, node2"
+    QString file;           ///< "carbon.xml"
+    bool isPlanned = false; ///< the plan has it; else it stays as it is, whatever is written
+
+    bool operator==(const HomeSetting &) const = default;
+};
+
 /// What the homes say.
 struct ImportedCluster {
     ClusterPlan plan;
@@ -45,15 +55,8 @@ struct ImportedCluster {
 /// what a node lacks, is an issue with its file and line. No password is read. Fails, naming file
 /// and line, on a file that cannot be read.
 ///
-/// What homes cannot tell is left as it is in a new plan:
-///   - `source` and `hosts`, which stand outside of the homes
-///   - where jars came from: the jar of the driver and `deploymentSync.clientJars`
-///   - roles, and with them the pattern, where neither the launcher's flags, the plan in the
-///     backup nor the names of the folders tell them: a warning
-///   - what the product of the plan does not write: HBase and HDFS where the events lie in a
-///   database,
-///     the event store's database where they do not, the repository where nothing synchronizes,
-///     Spark where no node analyzes, `eventProcessor.persistence` where no HA mode has it
+/// What homes cannot tell is as in a new plan: `source`, `hosts`, where jars came from, and what
+/// the product does not write. Roles that nothing tells are guessed, with a warning.
 Result<ImportedCluster> importHomes(const OpenedHomes &opened);
 
 } // namespace das

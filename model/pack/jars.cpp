@@ -2,7 +2,6 @@
 
 #include "pack/archives.h"
 #include "plan/clusterplan.h"
-#include "profile/facts.h"
 
 #include <QDir>
 #include <QDirIterator>

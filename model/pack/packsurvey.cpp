@@ -1,11 +1,8 @@
 #include "pack/packsurvey.h"
 
-#include "document/planedit.h"
-#include "document/xmlindex.h"
-#include "document/xmlpath.h"
+#include "pack/packfiles.h"
 #include "pack/packproduct.h"
 #include "pack/snapshot.h"
-#include "pack/stockvalues.h"
 #include "profile/profilecatalog.h"
 #include "support/process.h"
 
@@ -49,74 +46,43 @@ QStringList missingFiles(const PackSource &pack, const ProductProfile &profile)
     return missing;
 }
 
-/// The names of the datasources that a file defines.
-Result<QStringList> dataSourcesIn(const QByteArray &bytes, const QString &file)
-{
-    const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, file);
-    if (!source)
-        return tl::unexpected(source.error());
-    const Result<XmlPath> path =
-        parseXmlPath(u"/datasources-configuration/datasources/datasource/name");
-    if (!path)
-        return tl::unexpected(path.error());
-    return XmlIndex::build(*source).map([&path](const XmlIndex &index) {
-        QStringList names;
-        for (const int id : index.find(*path))
-            names.append(index.element(id).text.trimmed());
-        return names;
-    });
-}
-
 /// The server reads every *-datasources.xml, whatever stands before the hyphen.
-QList<DataSourcesCopy> copiesOfDataSources(const PackSource &pack, const ProductProfile &profile)
+QList<DataSourcesCopy> copiesOfDataSources(PackFiles &files, const ProductProfile &profile)
 {
-    const QString folder = profile.configuration + u"/datasources"_s;
-    QStringList names = pack.fileNames(folder).filter(u"-datasources.xml"_s);
+    QStringList names = files.dataSourceFiles();
     // A copy repeats what the files that the plan changes define.
     std::stable_partition(names.begin(), names.end(), [&](const QString &name) {
-        return std::ranges::find(profile.files, folder + u'/' + name, &FileTemplate::path) !=
-               profile.files.end();
+        return std::ranges::count(profile.files, profile.configuration + u'/' + name,
+                                  &FileTemplate::path) > 0;
     });
     QList<DataSourcesCopy> copies;
     QSet<QString> defined;
     for (const QString &name : std::as_const(names)) {
-        if (!name.endsWith("-datasources.xml"_L1))
-            continue;
-        const QString path = folder + u'/' + name;
-        const Result<QStringList> found =
-            dataSourcesIn(bytesOf(pack, path).value_or(QByteArray()), path);
+        const PackElement file = files.xml(name);
         QStringList repeated;
-        for (const QString &source : found.value_or(QStringList())) {
+        for (const PackElement &each :
+             file.all(u"/datasources-configuration/datasources/datasource"_s)) {
+            const QString source = each.value(u"/name"_s).text.trimmed();
             if (defined.contains(source) && !repeated.contains(source))
                 repeated.append(source);
             defined.insert(source);
         }
-        if (!found || !repeated.isEmpty())
-            copies.append({name, repeated});
+        if (file.document->index.elements().isEmpty() || !repeated.isEmpty())
+            copies.append({name.section(u'/', -1), repeated});
     }
     return copies;
 }
 
-QStringList sectionsWithoutInsert(const PackSource &pack, const ProductProfile &profile)
+QStringList sectionsWithoutInsert(PackFiles &files)
 {
-    const QString path = profile.configuration + u"/analytics/rdbms-config.xml"_s;
-    const Result<SourceText> source =
-        decodeDocument(DocumentKind::Xml, bytesOf(pack, path).value_or(QByteArray()), path);
-    const Result<XmlIndex> index =
-        source.and_then([](const SourceText &text) { return XmlIndex::build(text); });
-    if (!index)
-        return {};
-    const auto find = [&index](const QString &below) {
-        return index->find(*parseXmlPath(QString(u"/rdbms-configuration/database"_s + below)));
-    };
-    QList<int> sections = find({});
-    for (const int query : find(u"/recordMergeQuery"_s) + find(u"/recordInsertQuery"_s))
-        sections.removeAll(index->element(query).parent);
     QStringList names;
-    for (const int section : std::as_const(sections)) {
-        if (const XmlAttribute *name = index->element(section).attribute(u"name"_s))
-            names.append(name->value);
+    for (const PackElement &section :
+         files.xml(u"analytics/rdbms-config.xml"_s).all(u"/rdbms-configuration/database"_s)) {
+        if (!section.value(u"/recordMergeQuery"_s).isThere &&
+            !section.value(u"/recordInsertQuery"_s).isThere)
+            names.append(section.value(u"@name"_s).text);
     }
+    names.removeAll({});
     return names;
 }
 
@@ -129,39 +95,27 @@ std::optional<NodeIdFile> nodeIdOf(const PackSource &pack, const ProductProfile 
     return std::nullopt;
 }
 
-/// What stands at the place that the profile reads by that id; empty where nothing does.
-QString valueOf(const PackSource &pack, const ProductProfile &profile, const QString &id)
-{
-    const ReadTemplate place = profile.reads.value(id);
-    const QString path = profile.configuration + u'/' + place.file;
-    EditOp op;
-    op.at = place.at;
-    return decodeDocument(DocumentKind::Xml, bytesOf(pack, path).value_or(QByteArray()), path)
-        .and_then(
-            [&op](const SourceText &text) { return currentValue(DocumentKind::Xml, text, op); })
-        .value_or(QString());
-}
-
 /// The sender and the server of output-event-adapters.xml.
-QString mailOf(const PackSource &pack, const ProductProfile &profile)
+QString mailOf(PackFiles &files)
 {
-    const QString sender = valueOf(pack, profile, u"mail.from"_s);
+    const QString sender = files.value(u"mail.from"_s).text;
     const bool isStock = sender.isEmpty() || sender == "abcd@gmail.com"_L1;
-    return isStock ? QString() : sender + u", "_s + valueOf(pack, profile, u"mail.host"_s);
+    return isStock ? QString() : sender + u", "_s + files.value(u"mail.host"_s).text;
 }
 
 /// What everybody knows who has a pack: the administrator's password and the server's key.
-void lookAtSecrets(const PackSource &pack, const ProductProfile &profile, PackSurvey &survey)
+void lookAtSecrets(const PackSource &pack, const ProductProfile &profile, PackFiles &files,
+                   PackSurvey &survey)
 {
-    survey.hasStockAdministrator = valueOf(pack, profile, u"admin.password"_s) == "admin"_L1;
-    survey.hasStockKeyPassword = valueOf(pack, profile, u"keystore.password"_s) == "wso2carbon"_L1;
+    survey.hasStockAdministrator = files.value(u"admin.password"_s).text == "admin"_L1;
+    survey.hasStockKeyPassword = files.value(u"keystore.password"_s).text == "wso2carbon"_L1;
     const QString home = u"${carbon.home}/"_s;
-    if (const QString keystore = valueOf(pack, profile, u"keystore.location"_s);
+    if (const QString keystore = files.value(u"keystore.location"_s).text;
         keystore.startsWith(home))
         survey.certificate =
             serverCertificate(bytesOf(pack, besideLauncher(profile, keystore.sliced(home.size())))
                                   .value_or(QByteArray()),
-                              valueOf(pack, profile, u"keystore.alias"_s));
+                              files.value(u"keystore.alias"_s).text);
 }
 
 /// What wso2carbon.pid says; 0 if that is no number.
@@ -180,10 +134,11 @@ qint64 runningServer(const PackSource &pack, const ProductProfile &profile)
 
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
 {
+    PackFiles files(pack, profile);
     PackSurvey survey;
     survey.productId = profile.id;
     survey.missing = missingFiles(pack, profile);
-    survey.edited = editedFiles(pack, profile);
+    survey.edited = files.edited();
     survey.holdsBundle = holds(pack, u"das-setup/manifest.json"_s);
     survey.nodeId = nodeIdOf(pack, profile);
     survey.processId = processIdOf(pack, profile);
@@ -191,14 +146,14 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     const QString hazelcastXml = profile.configuration + u"/etc/hazelcast.xml"_s;
     if (profile.traits.hazelcastXml && holds(pack, hazelcastXml))
         survey.hazelcastXml = hazelcastXml;
-    survey.copies = copiesOfDataSources(pack, profile);
-    survey.withoutInsert = sectionsWithoutInsert(pack, profile);
-    survey.mail = mailOf(pack, profile);
-    survey.hasQuorum = valueOf(pack, profile, u"quorum.enabled"_s) == "true"_L1;
-    const QString config = valueOf(pack, profile, u"registry.config.instance"_s);
+    survey.copies = copiesOfDataSources(files, profile);
+    survey.withoutInsert = sectionsWithoutInsert(files);
+    survey.mail = mailOf(files);
+    survey.hasQuorum = files.value(u"quorum.enabled"_s).text == "true"_L1;
+    const QString config = files.value(u"registry.config.instance"_s).text;
     survey.hasOneRegistry =
-        !config.isEmpty() && config == valueOf(pack, profile, u"registry.governance.instance"_s);
-    lookAtSecrets(pack, profile, survey);
+        !config.isEmpty() && config == files.value(u"registry.governance.instance"_s).text;
+    lookAtSecrets(pack, profile, files, survey);
     for (const QString &name : pack.fileNames(profile.driverFolder)) {
         if (const DatabaseType *type = databaseTypeOfJar(name))
             survey.drivers.insert(type->name, name);
@@ -212,6 +167,12 @@ PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile)
     if (!pack.fileNames(profile.bundleFolder).filter(svnKit).isEmpty())
         survey.libraries.append(kSvnKit.name);
     return survey;
+}
+
+bool isConfigured(const QString &path, const ProductProfile &profile)
+{
+    const Result<std::unique_ptr<PackSource>> pack = path.isEmpty() ? fail({}) : openPack(path);
+    return pack && !PackFiles(**pack, profile).edited().isEmpty();
 }
 
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product)

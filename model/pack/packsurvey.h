@@ -78,6 +78,10 @@ qint64 runningServer(const PackSource &pack, const ProductProfile &profile);
 /// Looks through a pack of a known product. Reads files: not for the GUI thread.
 PackSurvey surveyPack(const PackSource &pack, const ProductProfile &profile);
 
+/// Whether there is a home or a snapshot at that path, with files that are not those of a stock
+/// pack.
+bool isConfigured(const QString &path, const ProductProfile &profile);
+
 /// Opens the pack or home at `path`, recognises it, which may need to be told the plan's product,
 /// and looks through it. std::nullopt where there is nothing at that path.
 std::optional<PackSurvey> surveyPackAt(const QString &path, const QString &product);

@@ -93,6 +93,27 @@ bool isStandalone(const ClusterPlan &plan)
     return plan.nodes.size() == 1 && plan.nodes.first().ip == "127.0.0.1"_L1;
 }
 
+bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
+{
+    int receivers = 0;
+    bool isAmongFirstTwo = false;
+    for (const NodePlan &other : plan.nodes) {
+        if (!other.roles.testFlag(Role::Receiver))
+            continue;
+        isAmongFirstTwo = isAmongFirstTwo || other.id == node.id;
+        if (++receivers == 2)
+            return isAmongFirstTwo;
+    }
+    return false;
+}
+
+bool isSvnKitBundle(const QString &path)
+{
+    static const QRegularExpression bundle(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    return bundle.match(path).hasMatch();
+}
+
 bool needsPack(const ClusterPlan &plan)
 {
     return plan.nodes.isEmpty() || std::ranges::any_of(plan.nodes, [](const NodePlan &node) {

@@ -210,6 +210,8 @@ struct NodePlan {
 
     /// Where this computer would read its files.
     const QString &files() const { return snapshot.isEmpty() ? home : snapshot; }
+    /// "HOST:PORT", as lists of members have it.
+    QString endpoint() const { return ip + u':' + QString::number(port); }
     bool operator==(const NodePlan &) const = default;
 };
 
@@ -250,6 +252,14 @@ int megabytesOf(const QString &heapSize);
 
 /// Whether the plan is of a server without a cluster: one node, at 127.0.0.1 as in a stock pack.
 bool isStandalone(const ClusterPlan &plan);
+
+/// The event processor of the first two receivers, never more, runs in HA mode (facts: event
+/// processing, two receivers).
+bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
+
+/// Whether a jar of that path or name is SVNKit as one OSGi bundle, not a plain jar of the public
+/// one.
+bool isSvnKitBundle(const QString &path);
 
 /// False where every node starts from its snapshot.
 bool needsPack(const ClusterPlan &plan);

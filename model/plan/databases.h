@@ -7,6 +7,12 @@
 
 namespace das {
 
+/// The purpose that is no shared database: each node's own registry.
+inline const QString kLocalKey = u"local"_s;
+/// What the nodes mount of the shared registry (facts: registry, shared registry).
+inline const QString kGovernanceMount = u"/_system/governance"_s;
+inline const QString kConfigMount = u"/_system/config"_s;
+
 /// Where the tables of a database come from (facts: databases, tables).
 enum class TableSource : quint8 {
     ServerScript,  ///< dbscripts/ of the server
@@ -25,7 +31,7 @@ enum class Presence : quint8 {
 };
 
 /// A database that all nodes share. A new one is a member of Databases and a row of
-/// sharedDatabases(); home/homevalues.cpp tells where a home names it.
+/// sharedDatabases(); home/home.cpp tells where a home names it.
 struct SharedDatabase {
     QLatin1StringView key; ///< in the plan file, and of the facts about it: "registry"
     Database Databases::*member;

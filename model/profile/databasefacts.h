@@ -9,11 +9,8 @@ namespace das {
 void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                       const Secrets &secrets, const HomeNames &names);
 
-/// The names of these facts.
-void addDatabaseFactNames(FactNames &names);
-
-/// The files whose passwords stay plain text on analyzers: Spark's executors read them without the
-/// vault (facts: vault, spark).
+/// In a plan with Secure Vault, the files whose passwords stay plain text on analyzers: Spark's
+/// executors read them without the vault (facts: vault, spark).
 QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -1,98 +1,56 @@
 #include "profile/expand.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
 
-using Item = QMap<QString, QString>;
-using Escape = QString (*)(const QString &value);
-
-constexpr auto kItem = "item."_L1;
-
-QString plain(const QString &value)
+/// Plain text and the name of a placeholder, in turn; plain text comes last.
+QStringList partsOf(const QString &text)
 {
-    return value;
+    QStringList parts;
+    qsizetype copied = 0;
+    for (qsizetype at = text.indexOf(u"${"); at >= 0; at = text.indexOf(u"${", copied)) {
+        const qsizetype end = text.indexOf(u'}', at);
+        if (end < 0)
+            break;
+        parts << text.sliced(copied, at - copied) << text.sliced(at + 2, end - at - 2);
+        copied = end + 1;
+    }
+    return parts << text.mid(copied);
 }
 
-/// A text of a profile, split at its ${name} placeholders once, however often it is filled in.
-class ProfileText {
-public:
-    explicit ProfileText(const QString &text) : m_text(text)
-    {
-        for (qsizetype at = text.indexOf(u'$'); at >= 0; at = text.indexOf(u'$', at + 1)) {
-            if (at + 1 == text.size() || text[at + 1] != u'{')
-                continue;
-            const qsizetype end = text.indexOf(u'}', at);
-            const QString name = text.sliced(at + 2, std::max(end - at - 2, qsizetype(0)));
-            if (!name.isEmpty() && std::ranges::all_of(name, isOfName))
-                m_places.append({at, end + 1, name,
-                                 name.startsWith(kItem) ? name.mid(kItem.size()) : QString()});
-        }
-    }
-
-    QStringList names() const
-    {
-        QStringList names;
-        for (const Place &place : m_places)
-            names.append(place.name);
-        return names;
-    }
-
-    QString filled(const Facts &facts, const Item &item, Escape escape) const
-    {
-        if (m_places.isEmpty())
-            return m_text;
-        QString result;
-        result.reserve(2 * m_text.size());
-        qsizetype copied = 0;
-        for (const Place &place : m_places) {
-            result += QStringView(m_text).sliced(copied, place.begin - copied);
-            result +=
-                escape(place.key.isEmpty() ? facts.texts.value(place.name) : item.value(place.key));
-            copied = place.end;
-        }
-        return result += QStringView(m_text).sliced(copied);
-    }
-
-private:
-    struct Place {
-        qsizetype begin = 0;
-        qsizetype end = 0;
-        QString name;
-        QString key; ///< of the item, where it is one of its values
-    };
-
-    static bool isOfName(QChar c)
-    {
-        return (c >= u'a' && c <= u'z') || (c >= u'A' && c <= u'Z') || c == u'.';
-    }
-
-    QString m_text;
-    QList<Place> m_places;
-};
-
-EditOp filledOp(const EditOp &op, const Facts &facts, const Item &item)
+QString filled(const QStringList &parts, const Facts &facts, const Texts &item, bool isXml)
 {
-    EditOp result = op;
-    result.at = ProfileText(op.at).filled(facts, item, plain);
-    result.after = ProfileText(op.after).filled(facts, item, plain);
-    result.value = ProfileText(op.value).filled(
-        facts, item, op.verb == EditVerb::Ensure ? escapedForXml : plain);
-    return result;
+    QString text = parts.first();
+    for (qsizetype i = 1; i < parts.size(); i += 2) {
+        const QString value = (parts[i].startsWith(u"item.") ? item : facts.texts).value(parts[i]);
+        text.append(isXml ? escapedForXml(value) : value).append(parts[i + 1]);
+    }
+    return text;
+}
+
+EditOp filledOp(EditOp op, const Facts &facts, const Texts &item)
+{
+    op.at = filled(partsOf(op.at), facts, item, false);
+    op.after = filled(partsOf(op.after), facts, item, false);
+    op.value = filled(partsOf(op.value), facts, item, op.verb == EditVerb::Ensure);
+    return op;
 }
 
 } // namespace
 
 QStringList placeholdersIn(const QString &text)
 {
-    return ProfileText(text).names();
+    const QStringList parts = partsOf(text);
+    QStringList names;
+    for (qsizetype i = 1; i < parts.size(); i += 2)
+        names.append(parts[i]);
+    return names;
 }
 
 QString filledIn(const QString &text, const Facts &facts)
 {
-    return ProfileText(text).filled(facts, {}, plain);
+    return filled(partsOf(text), facts, {}, false);
 }
 
 QList<EditOp> expand(const FileTemplate &file, const Facts &facts)
@@ -101,18 +59,15 @@ QList<EditOp> expand(const FileTemplate &file, const Facts &facts)
     for (const EditTemplate &edit : file.edits) {
         if (!facts.hold(edit.when))
             continue;
-        const QList<Item> items = facts.lists.value(edit.forEach);
+        const QList<Texts> items = facts.lists.value(edit.forEach, {Texts()});
         if (edit.op.verb == EditVerb::SetChildren) {
-            EditOp op = filledOp(edit.op, facts, {});
+            EditOp &op = ops.emplaceBack(filledOp(edit.op, facts, {}));
             op.value.clear();
-            const ProfileText fragment(edit.op.value);
-            for (const Item &item : items)
-                op.items.append(fragment.filled(facts, item, escapedForXml));
-            ops.append(op);
-        } else if (edit.forEach.isEmpty()) {
-            ops.append(filledOp(edit.op, facts, {}));
+            const QStringList fragment = partsOf(edit.op.value);
+            for (const Texts &item : items)
+                op.items.append(filled(fragment, facts, item, true));
         } else {
-            for (const Item &item : items)
+            for (const Texts &item : items)
                 ops.append(filledOp(edit.op, facts, item));
         }
     }

@@ -1,8 +1,6 @@
 #pragma once
 
 #include "profile/facts.h"
-#include "profile/productprofile.h"
-#include "support/result.h"
 
 namespace das {
 

@@ -5,35 +5,12 @@
 #include "profile/startline.h"
 
 #include <QFileInfo>
-#include <QRegularExpression>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-using Items = QList<QMap<QString, QString>>;
-
-/// What a fact may look at.
-struct Source {
-    const ProductProfile &profile;
-    const ClusterPlan &plan;
-    const NodePlan &node;
-    const Secrets &secrets;
-    const HomeNames &names;
-    const Items &members; ///< an item for each node
-};
-
-QString trueOrFalse(bool value)
-{
-    return value ? u"true"_s : u"false"_s;
-}
-
-bool isOnly(const NodePlan &node, Role role)
-{
-    return node.roles == Roles(role);
-}
 
 /// A start ends only when this many nodes that run such tasks are up: 2, the stock value, where
 /// they start together, else 1 (facts: clustering, task servers). Receivers are the first step of
@@ -50,75 +27,6 @@ int taskServerCount(const ClusterPlan &plan)
     return startInPairs ? 2 : 1;
 }
 
-/// Spark's executors of most versions read the analytics datasources without the vault, on nodes
-/// with the analytics engine (facts: vault, spark).
-bool vaultCoversStores(const Source &from)
-{
-    return from.plan.cluster.secureVault &&
-           (from.profile.traits.executorsReadVault || !from.node.roles.testFlag(Role::Analyzer));
-}
-
-/// Spark hands the statistics' datasource to its executors with the password, but not in AM
-/// Analytics 2.0.0 (facts: vault, spark).
-bool vaultCoversStatistics(const Source &from)
-{
-    return vaultCoversStores(from) ||
-           (from.plan.cluster.secureVault && from.profile.traits.statisticsInVault);
-}
-
-bool isSvnInVault(const Source &from)
-{
-    return from.plan.cluster.secureVault &&
-           (!from.names.isVaultEncrypted || from.names.hasSvnAlias);
-}
-
-QString svnPassword(const Source &from)
-{
-    return from.secrets.value(kSvnPasswordName);
-}
-
-/// Relative to the folder of the analytics server, as cipher-tool.properties names files.
-QString vaultConfiguration(const Source &from)
-{
-    const QString folder = from.profile.analyticsFolder();
-    return folder.isEmpty() ? from.profile.configuration
-                            : from.profile.configuration.mid(folder.size() + 1);
-}
-
-struct TextFact {
-    QLatin1StringView name;
-    QString (*value)(const Source &from);
-};
-
-// What a profile may use beside the settings of the plan: what is computed.
-const TextFact kTexts[] = {
-    {"product.singleMode"_L1, [](const Source &from) { return from.profile.traits.singleMode; }},
-    {"node.httpsPort"_L1,
-     [](const Source &from) { return QString::number(9443 + from.node.portOffset); }},
-    {"hbase.source"_L1, [](const Source &from) { return from.names.hbaseSource; }},
-    {"svn.password"_L1,
-     [](const Source &from) { return isSvnInVault(from) ? kInVault : svnPassword(from); }},
-    {"vault.svnPassword"_L1, svnPassword},
-    {"vault.configuration"_L1, vaultConfiguration},
-    {"sync.enabled"_L1,
-     [](const Source &from) {
-         return trueOrFalse(from.plan.deploymentSync.kind == SyncKind::Svn);
-     }},
-    {"sync.autoCommit"_L1,
-     [](const Source &from) {
-         return trueOrFalse(from.plan.deploymentSync.kind == SyncKind::Svn &&
-                            from.plan.deploymentSync.autoCommitNode == from.node.id);
-     }},
-    {"spark.effectiveMaster"_L1,
-     [](const Source &from) {
-         if (!from.plan.spark.master.isEmpty())
-             return from.plan.spark.master;
-         return from.names.hasLocalSpark ? u"local"_s : from.profile.traits.sparkMaster;
-     }},
-    {"tasks.serverCount"_L1,
-     [](const Source &from) { return QString::number(taskServerCount(from.plan)); }},
-};
-
 /// Nodes that are not in the list of members become known through one that is (facts: clustering,
 /// members).
 bool isWellKnown(const ClusterPlan &plan, const NodePlan &node)
@@ -127,172 +35,13 @@ bool isWellKnown(const ClusterPlan &plan, const NodePlan &node)
     return !only || node.roles.testFlag(*only);
 }
 
-/// Whether the home lists all that it has to, and nobody whom the plan does not know.
-bool listsMembers(const Source &from)
+/// Whether a home lists all that it has to, and nobody whom the plan does not know.
+bool listsMembers(const ClusterPlan &plan, const NodePlan &own, QSet<QString> listed)
 {
-    const QSet<QString> &members = from.names.members;
-    const auto endpoint = [](const NodePlan &node) {
-        return node.ip + u':' + QString::number(node.port);
-    };
     const auto isListed = [&](const NodePlan &node) {
-        return !isWellKnown(from.plan, node) || node.id == from.node.id ||
-               members.contains(endpoint(node));
+        return listed.remove(node.endpoint()) || !isWellKnown(plan, node) || node.id == own.id;
     };
-    if (members.isEmpty() || !std::ranges::all_of(from.plan.nodes, isListed))
-        return false;
-    QSet<QString> known;
-    for (const NodePlan &node : from.plan.nodes)
-        known.insert(endpoint(node));
-    return known.contains(members);
-}
-
-struct FlagFact {
-    QLatin1StringView name;
-    bool (*value)(const Source &from);
-};
-
-const FlagFact kFlags[] = {
-    {"product.hasFileSystem"_L1,
-     [](const Source &from) { return from.profile.traits.analyticsFileSystem; }},
-    {"product.hasWriteOptimizedStore"_L1,
-     [](const Source &from) { return from.profile.traits.writeOptimizedStore; }},
-    {"product.hasSingleMode"_L1,
-     [](const Source &from) { return !from.profile.traits.singleMode.isEmpty(); }},
-    {"product.hasHaPersistence"_L1,
-     [](const Source &from) { return from.profile.traits.haPersistence; }},
-    {"product.haPortsFollowOffset"_L1,
-     [](const Source &from) { return from.profile.traits.haPortsFollowOffset; }},
-    {"node.isReceiver"_L1,
-     [](const Source &from) { return from.node.roles.testFlag(Role::Receiver); }},
-    // Only nodes with the analytics engine read spark-defaults.conf (facts: spark, settings).
-    {"node.runsSpark"_L1,
-     [](const Source &from) { return from.node.roles.testFlag(Role::Analyzer); }},
-    {"node.isHaWorker"_L1, [](const Source &from) { return isHaWorker(from.plan, from.node); }},
-    // A dashboard node of a version without -dashboardNode (facts: launcher, role options).
-    {"node.needsLauncherFlags"_L1,
-     [](const Source &from) {
-         return isOnly(from.node, Role::Dashboard) && !from.profile.traits.dashboardOption;
-     }},
-    {"eventStore.isHBase"_L1,
-     [](const Source &from) { return from.plan.eventStore.kind == EventStoreKind::HBase; }},
-    {"eventStore.isDatabase"_L1,
-     [](const Source &from) { return from.plan.eventStore.kind == EventStoreKind::Database; }},
-    {"cluster.isStandalone"_L1, [](const Source &from) { return isStandalone(from.plan); }},
-    {"cluster.isMinimumHa"_L1,
-     [](const Source &from) { return from.plan.pattern == Pattern::MinimumHa; }},
-    {"sync.isSvn"_L1,
-     [](const Source &from) { return from.plan.deploymentSync.kind == SyncKind::Svn; }},
-    {"svn.hasPassword"_L1,
-     [](const Source &from) { return from.secrets.contains(kSvnPasswordName); }},
-    {"vault.isOn"_L1, [](const Source &from) { return from.plan.cluster.secureVault; }},
-    {"vault.isEncrypted"_L1, [](const Source &from) { return from.names.isVaultEncrypted; }},
-    {"svn.isInVault"_L1, isSvnInVault},
-    {"vault.coversStores"_L1, vaultCoversStores},
-    {"vault.coversStatistics"_L1, vaultCoversStatistics},
-    // What the plan does not say, or what the home has already, stays as it is.
-    {"cluster.isWka"_L1,
-     [](const Source &from) { return from.plan.cluster.membership == Membership::Wka; }},
-    {"cluster.listsMembers"_L1, listsMembers},
-    {"node.hasAddressOfStart"_L1, [](const Source &from) { return from.names.hasAddressOfStart; }},
-    {"node.isPresenter"_L1, [](const Source &from) { return from.names.isPresenter; }},
-    {"node.isInHa"_L1, [](const Source &from) { return from.names.isInHa; }},
-    {"eventsWo.isOpen"_L1,
-     [](const Source &from) { return !from.names.settledStores.contains(u"EVENT_STORE_WO"_s); }},
-    {"indexStaging.isOpen"_L1,
-     [](const Source &from) {
-         return !from.names.settledStores.contains(u"INDEX_STAGING_STORE"_s);
-     }},
-    {"fileSystem.isOpen"_L1,
-     [](const Source &from) {
-         return !from.names.settledStores.contains(u"analytics-file-system"_s);
-     }},
-    {"tasks.isTooHigh"_L1,
-     [](const Source &from) {
-         return from.names.taskServerCount < 0 ||
-                from.names.taskServerCount > taskServerCount(from.plan);
-     }},
-};
-
-struct ListFact {
-    QLatin1StringView name;
-    QStringList keys;
-    Items (*items)(const Source &from);
-};
-
-/// `where`: the key of the plan that names them.
-Items filesToCopy(const QStringList &paths, const QString &where)
-{
-    Items items;
-    for (const QString &path : paths)
-        items.append(
-            {{u"path"_s, path}, {u"fileName"_s, QFileInfo(path).fileName()}, {u"where"_s, where}});
-    return items;
-}
-
-/// The server makes bundles of plain libraries itself (facts: subversion, client libraries).
-Items syncJars(const Source &from, bool bundles)
-{
-    if (from.plan.deploymentSync.kind != SyncKind::Svn)
-        return {};
-    QStringList paths;
-    for (const QString &path : from.plan.deploymentSync.clientJars) {
-        if (isSvnKitBundle(path) == bundles)
-            paths.append(path);
-    }
-    return filesToCopy(paths, u"deploymentSync/clientJars"_s);
-}
-
-/// The well-known members as a node lists them: a pair names both, others leave themselves out.
-Items members(const Source &from)
-{
-    const bool isPair = from.plan.pattern == Pattern::MinimumHa;
-    Items items;
-    for (qsizetype i = 0; i < from.members.size(); ++i) {
-        const NodePlan &node = from.plan.nodes[i];
-        if (isWellKnown(from.plan, node) && (isPair || node.id != from.node.id))
-            items.append(from.members[i]);
-    }
-    return items;
-}
-
-const QList<ListFact> &listFacts()
-{
-    static const QList<ListFact> facts{
-        {"cluster.members"_L1, {u"ip"_s, u"port"_s}, members},
-        {"launcher.flags"_L1,
-         {u"name"_s, u"value"_s},
-         [](const Source &from) {
-             Items items;
-             for (const StartFlag &flag : startFlags(from.profile, from.node.roles))
-                 items.append({{u"name"_s, flag.name}, {u"value"_s, flag.value}});
-             return items;
-         }},
-        {"database.driverJars"_L1,
-         {u"path"_s, u"fileName"_s},
-         [](const Source &from) {
-             QStringList jars;
-             for (const DatabaseConnection &connection : from.plan.connections) {
-                 if (!connection.driverJar.isEmpty() && !jars.contains(connection.driverJar))
-                     jars.append(connection.driverJar);
-             }
-             return filesToCopy(jars, connectionKey("driverJar"_L1));
-         }},
-        {"eventProcessor.modesBeforeHa"_L1,
-         {u"name"_s},
-         [](const Source &from) {
-             Items items;
-             for (const QString &mode : from.names.modesBeforeHa)
-                 items.append({{u"name"_s, mode}});
-             return items;
-         }},
-        {"svn.bundles"_L1,
-         {u"path"_s, u"fileName"_s},
-         [](const Source &from) { return syncJars(from, true); }},
-        {"svn.libraries"_L1,
-         {u"path"_s, u"fileName"_s},
-         [](const Source &from) { return syncJars(from, false); }},
-    };
-    return facts;
+    return !listed.isEmpty() && std::ranges::all_of(plan.nodes, isListed) && listed.isEmpty();
 }
 
 /// Each setting is a text, "spark.masterCount", and a flag of that name, which holds unless it is
@@ -300,31 +49,69 @@ const QList<ListFact> &listFacts()
 void addSettings(Facts &facts, QLatin1StringView name, const auto &part)
 {
     for (const Setting &setting : settingsOf(part)) {
-        const QString key = name + u'.' + setting.key;
         const QVariant value = setting.of.read(&part);
-        const QString text = textOf(value);
-        facts.texts.insert(key, text);
-        facts.flags.insert(key,
-                           value.typeId() == QMetaType::Bool ? value.toBool() : !text.isEmpty());
+        const QString key = name + u'.' + setting.key;
+        facts.texts[key] = textOf(value);
+        facts.flags[key] =
+            value.typeId() == QMetaType::Bool ? value.toBool() : !facts.texts[key].isEmpty();
     }
 }
 
-Facts factsOfCluster(const ClusterPlan &plan)
+/// What the home has already stays as it is.
+void addHomeFacts(Facts &facts, const HomeNames &names, int taskServers)
 {
-    Facts facts;
-    addSettings(facts, "eventStore"_L1, plan.eventStore);
-    addSettings(facts, "deploymentSync"_L1, plan.deploymentSync);
-    addSettings(facts, "cluster"_L1, plan.cluster);
-    addSettings(facts, "spark"_L1, plan.spark);
-    addSettings(facts, "eventProcessor"_L1, plan.eventProcessor);
-    return facts;
+    facts.texts[u"hbase.source"_s] = names.hbaseSource;
+    facts.texts[u"hdfs.source"_s] = names.hdfsSource;
+    facts.texts[u"tasks.serverCount"_s] = QString::number(taskServers);
+    facts.flags.insert({
+        {u"tasks.isTooHigh"_s, names.taskServerCount < 0 || names.taskServerCount > taskServers},
+        {u"node.hasAddressOfStart"_s, names.hasAddressOfStart},
+        {u"node.isPresenter"_s, names.isPresenter},
+        {u"node.isInHa"_s, names.isInHa},
+        {u"vault.isEncrypted"_s, names.isVaultEncrypted},
+        {u"eventsWo.isOpen"_s, !names.settledStores.contains(u"EVENT_STORE_WO"_s)},
+        {u"indexStaging.isOpen"_s, !names.settledStores.contains(u"INDEX_STAGING_STORE"_s)},
+        {u"fileSystem.isOpen"_s, !names.settledStores.contains(u"analytics-file-system"_s)},
+    });
+    QList<Texts> &modes = facts.lists[u"eventProcessor.modesBeforeHa"_s];
+    for (const QString &mode : names.modesBeforeHa)
+        modes.append({{u"item.name"_s, mode}});
 }
 
-Facts flagsFrom(const Source &from, Facts facts = {})
+/// `where`: the key of the plan that names it.
+Texts fileToCopy(const QString &path, const QString &where)
 {
-    for (const FlagFact &fact : kFlags)
-        facts.flags.insert(fact.name, fact.value(from));
-    return facts;
+    return {{u"item.path"_s, path},
+            {u"item.fileName"_s, QFileInfo(path).fileName()},
+            {u"item.where"_s, where}};
+}
+
+/// The server makes bundles of plain libraries itself (facts: subversion, client libraries).
+void addJars(Facts &facts, const ClusterPlan &plan)
+{
+    QList<Texts> &drivers = facts.lists[u"database.driverJars"_s];
+    for (const DatabaseConnection &connection : plan.connections) {
+        const Texts jar = fileToCopy(connection.driverJar, connectionKey("driverJar"_L1));
+        if (!connection.driverJar.isEmpty() && !drivers.contains(jar))
+            drivers.append(jar);
+    }
+    facts.lists[u"svn.bundles"_s] = facts.lists[u"svn.libraries"_s] = {};
+    const DeploymentSyncPlan &sync = plan.deploymentSync;
+    for (const QString &path : sync.kind == SyncKind::Svn ? sync.clientJars : QStringList())
+        facts.lists[isSvnKitBundle(path) ? u"svn.bundles"_s : u"svn.libraries"_s].append(
+            fileToCopy(path, u"deploymentSync/clientJars"_s));
+}
+
+void addSyncFacts(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
+                  const HomeNames &names)
+{
+    const bool isInVault =
+        plan.cluster.secureVault && (!names.isVaultEncrypted || names.hasSvnAlias);
+    facts.texts[u"sync.enabled"_s] = textOf(plan.deploymentSync.kind == SyncKind::Svn);
+    facts.texts[u"svn.password"_s] = isInVault ? kInVault : secrets.value(kSvnPasswordName);
+    facts.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
+    facts.flags[u"svn.hasPassword"_s] = secrets.contains(kSvnPasswordName);
+    facts.flags[u"svn.isInVault"_s] = isInVault;
 }
 
 } // namespace
@@ -337,32 +124,38 @@ bool Facts::hold(const QString &when) const
     });
 }
 
-bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
-{
-    int receivers = 0;
-    bool isAmongFirstTwo = false;
-    for (const NodePlan &other : plan.nodes) {
-        if (!other.roles.testFlag(Role::Receiver))
-            continue;
-        isAmongFirstTwo = isAmongFirstTwo || other.id == node.id;
-        if (++receivers == 2)
-            return isAmongFirstTwo;
-    }
-    return false;
-}
-
-bool isSvnKitBundle(const QString &path)
-{
-    static const QRegularExpression bundle(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
-    return bundle.match(path).hasMatch();
-}
-
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {
-    static const Secrets none;
-    static const HomeNames names;
-    return flagsFrom({profile, plan, node, none, names, {}});
+    const ProductTraits &traits = profile.traits;
+    // Only they read spark-defaults.conf (facts: spark, settings).
+    const bool runsSpark = node.roles.testFlag(Role::Analyzer);
+    // Spark's executors of most versions read the analytics datasources without the vault; it hands
+    // them that of the statistics with the password, but not in AM 2.0.0 (facts: vault, spark).
+    const bool hasVault = plan.cluster.secureVault;
+    const bool coversStores = hasVault && (traits.executorsReadVault || !runsSpark);
+    return {
+        .flags = {
+            {u"product.hasFileSystem"_s, traits.analyticsFileSystem},
+            {u"product.hasWriteOptimizedStore"_s, traits.writeOptimizedStore},
+            {u"product.hasSingleMode"_s, !traits.singleMode.isEmpty()},
+            {u"product.hasHaPersistence"_s, traits.haPersistence},
+            {u"product.haPortsFollowOffset"_s, traits.haPortsFollowOffset},
+            {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
+            {u"node.runsSpark"_s, runsSpark},
+            {u"node.isHaWorker"_s, isHaWorker(plan, node)},
+            // It has no -dashboardNode (facts: launcher, role options).
+            {u"node.needsLauncherFlags"_s,
+             node.roles == Roles(Role::Dashboard) && !traits.dashboardOption},
+            {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
+            {u"eventStore.isDatabase"_s, plan.eventStore.kind == EventStoreKind::Database},
+            {u"cluster.isStandalone"_s, isStandalone(plan)},
+            {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
+            {u"cluster.isWka"_s, plan.cluster.membership == Membership::Wka},
+            {u"sync.isSvn"_s, plan.deploymentSync.kind == SyncKind::Svn},
+            {u"vault.isOn"_s, hasVault},
+            {u"vault.coversStores"_s, coversStores},
+            {u"vault.coversStatistics"_s, coversStores || (hasVault && traits.statisticsInVault)},
+        }};
 }
 
 FactsOfNodes::FactsOfNodes(const ProductProfile &profile, const ClusterPlan &plan,
@@ -370,49 +163,71 @@ FactsOfNodes::FactsOfNodes(const ProductProfile &profile, const ClusterPlan &pla
     : m_profile(profile),
       m_plan(plan),
       m_secrets(secrets),
-      m_names(names),
-      m_cluster(factsOfCluster(plan))
+      m_names(names)
 {
+    addSettings(m_shared, "eventStore"_L1, plan.eventStore);
+    addSettings(m_shared, "deploymentSync"_L1, plan.deploymentSync);
+    addSettings(m_shared, "cluster"_L1, plan.cluster);
+    addSettings(m_shared, "spark"_L1, plan.spark);
+    addSettings(m_shared, "eventProcessor"_L1, plan.eventProcessor);
+    addHomeFacts(m_shared, names, taskServerCount(plan));
+    addJars(m_shared, plan);
+    addSyncFacts(m_shared, plan, secrets, names);
+    const QString folder = profile.analyticsFolder(); // cipher-tool.properties names files below it
+    m_shared.texts[u"vault.configuration"_s] =
+        profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
+    m_shared.texts[u"product.singleMode"_s] = profile.traits.singleMode;
+    const QString own =
+        names.sparkMaster.isEmpty() ? profile.traits.sparkMaster : names.sparkMaster;
+    m_shared.texts[u"spark.effectiveMaster"_s] =
+        plan.spark.master.isEmpty() ? own : plan.spark.master;
     for (const NodePlan &node : plan.nodes)
-        m_members.append({{u"ip"_s, node.ip}, {u"port"_s, QString::number(node.port)}});
+        m_members.append({{u"item.ip"_s, node.ip}, {u"item.port"_s, QString::number(node.port)}});
 }
 
 Facts FactsOfNodes::of(const NodePlan &node) const
 {
-    const Source from{m_profile, m_plan, node, m_secrets, m_names, m_members};
-    Facts facts = flagsFrom(from, m_cluster);
+    Facts facts = m_shared;
+    facts.flags.insert(flagFactsFor(m_profile, m_plan, node).flags);
     addSettings(facts, "node"_L1, node);
-    for (const TextFact &fact : kTexts)
-        facts.texts.insert(fact.name, fact.value(from));
     addDatabaseFacts(facts, m_plan, node, m_secrets, m_names);
-    for (const ListFact &fact : listFacts())
-        facts.lists.insert(fact.name, fact.items(from));
+    facts.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
+    facts.texts[u"sync.autoCommit"_s] =
+        textOf(facts.hold(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
+    facts.flags[u"cluster.listsMembers"_s] = listsMembers(m_plan, node, m_names.members);
+    QList<Texts> &flags = facts.lists[u"launcher.flags"_s];
+    for (const StartFlag &flag : startFlags(m_profile, node.roles))
+        flags.append({{u"item.name"_s, flag.name}, {u"item.value"_s, flag.value}});
+    // A pair names both; others leave themselves out.
+    QList<Texts> &members = facts.lists[u"cluster.members"_s];
+    for (qsizetype i = 0; i < m_members.size(); ++i) {
+        if (isWellKnown(m_plan, m_plan.nodes[i]) &&
+            (m_plan.pattern == Pattern::MinimumHa || m_plan.nodes[i].id != node.id))
+            members.append(m_members[i]);
+    }
     return facts;
 }
 
-Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-               const Secrets &secrets)
+Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {
-    const HomeNames names = stockNames(profile);
-    return FactsOfNodes(profile, plan, secrets, names).of(node);
+    return FactsOfNodes(profile, plan, {}, stockNames(profile)).of(node);
 }
 
-const FactNames &factNames()
+const Facts &everyFact()
 {
-    static const FactNames known = [] {
-        Facts settings = factsOfCluster({});
-        addSettings(settings, "node"_L1, NodePlan());
-        FactNames names{settings.texts.keys(), settings.flags.keys(), {}};
-        for (const TextFact &fact : kTexts)
-            names.texts.append(fact.name);
-        for (const FlagFact &fact : kFlags)
-            names.flags.append(fact.name);
-        for (const ListFact &fact : listFacts())
-            names.lists.insert(fact.name, fact.keys);
-        addDatabaseFactNames(names);
-        return names;
+    static const Facts facts = [] {
+        ClusterPlan plan;
+        plan.connection().driverJar = u"driver.jar"_s;
+        plan.deploymentSync.kind = SyncKind::Svn;
+        plan.deploymentSync.clientJars = QStringList{u"svnkit-all.jar"_s, u"other.jar"_s};
+        plan.nodes.emplaceBack().id = u"other"_s;
+        HomeNames names;
+        names.modesBeforeHa = QStringList{u"Single"_s};
+        NodePlan node;
+        node.roles = Role::Dashboard | Role::Indexer;
+        return FactsOfNodes({}, plan, {}, names).of(node);
     }();
-    return known;
+    return facts;
 }
 
 } // namespace das

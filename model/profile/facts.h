@@ -5,21 +5,19 @@
 #include "profile/homenames.h"
 #include "profile/productprofile.h"
 
-#include <QList>
-#include <QMap>
-#include <QString>
-
 namespace das {
 
 /// What stands in place of a password that an alias of Secure Vault leads to, as ciphertool.sh
 /// writes it (facts: vault, aliases).
 inline const QString kInVault = u"password"_s;
 
+using Texts = QMap<QString, QString>;
+
 /// The named values that a profile may use, for one node.
 struct Facts {
-    QMap<QString, QString> texts;
-    QMap<QString, bool> flags;
-    QMap<QString, QList<QMap<QString, QString>>> lists;
+    Texts texts = {};
+    QMap<QString, bool> flags = {};
+    QMap<QString, QList<Texts>> lists = {}; ///< the names in an item begin with "item."
 
     /// Whether all flags of a `when` hold; true for an empty one. Unknown flags count as not set.
     bool hold(const QString &when) const;
@@ -39,32 +37,17 @@ private:
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     const HomeNames &m_names;
-    Facts m_cluster;
-    QList<QMap<QString, QString>> m_members; ///< an item for each node
+    Facts m_shared;
+    QList<Texts> m_members; ///< an item for each node
 };
 
-/// Those of a node that starts from a stock pack.
-Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-               const Secrets &secrets);
+/// Those of a node that starts from a stock pack, without passwords.
+Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
-/// Only the computed flags, which cost little however many nodes there are.
+/// Only the flags that follow from these three, which cost little however many nodes there are.
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
-/// The event processor of the first two receivers, never more, runs in HA mode (facts: event
-/// processing, two receivers).
-bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
-
-/// Whether a jar of that path or name is SVNKit as one OSGi bundle, not a plain jar of the public
-/// one.
-bool isSvnKitBundle(const QString &path);
-
-/// The names of all facts, for checking profiles: texts, flags, and lists with the keys of their
-/// items.
-struct FactNames {
-    QStringList texts;
-    QStringList flags;
-    QMap<QString, QStringList> lists;
-};
-const FactNames &factNames();
+/// An example with all names, and an item in each list, for checking profiles.
+const Facts &everyFact();
 
 } // namespace das

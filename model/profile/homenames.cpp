@@ -8,7 +8,7 @@ HomeNames stockNames(const ProductProfile &profile)
 {
     const auto added = [](const QString &name) { return SourceName{name, u"jdbc/"_s + name}; };
     HomeNames names;
-    names.sources.insert(u"local"_s, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
+    names.sources.insert(kLocalKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &shared : sharedDatabases())
         names.sources.insert(shared.key, {shared.source, shared.jndiName});
     names.sources.insert(u"users"_s, added(profile.traits.userDataSource));

@@ -2,21 +2,18 @@
 
 #include "profile/productprofile.h"
 
-#include <QMap>
 #include <QSet>
-#include <QString>
-#include <QStringList>
 
 namespace das {
 
 /// A datasource of a home.
 struct SourceName {
-    QString name;           ///< what analytics-config.xml calls it by
-    QString jndiName;       ///< what registry.xml, user-mgt.xml and metrics.xml call it by
-    QString url = {};       ///< as it stands there; empty in a stock pack
-    QString elsewhere = {}; ///< the name of its file, where that is none that is edited
-    QString user = {};      ///< who opens it there
-    QString alias = {};     ///< of its password in Secure Vault
+    QString name;       ///< what analytics-config.xml calls it by
+    QString jndiName;   ///< what registry.xml, user-mgt.xml and metrics.xml call it by
+    QString url = {};   ///< as it stands there; empty in a stock pack
+    QString file = {};  ///< its name; in HomeNames::sources only where no edit reaches it
+    QString user = {};  ///< who opens it there
+    QString alias = {}; ///< of its password in Secure Vault
 };
 
 /// A remote instance of registry.xml.
@@ -32,14 +29,14 @@ struct HomeNames {
     QMap<QString, SourceName> sources; ///< by purpose: "local", "users", ...
     QList<SourceName> ownSources;      ///< of the administrator, for no purpose of a plan
     QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s; ///< of the events
-    InstanceName registry;                                 ///< behind /_system/governance
-    InstanceName configRegistry; ///< behind /_system/config, where that is another database
-    QString configMountInstance; ///< what mounts /_system/config from the same database
-    QSet<QString> settledStores; ///< record stores beside EVENT_STORE that lie where all see them
-    QSet<QString> members;       ///< well-known members, "host:port"
-    QStringList modesBeforeHa;   ///< of the event processor, enabled and in front of HA
-    bool isClustered = false;
-    bool hasOwnScheme = false;     ///< of membership, such as that of a cloud
+    QString hdfsSource = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
+    InstanceName registry;         ///< behind /_system/governance
+    InstanceName configRegistry;   ///< behind /_system/config, where that is another database
+    QString configMountInstance;   ///< what mounts /_system/config from the same database
+    QSet<QString> settledStores;   ///< record stores beside EVENT_STORE that lie where all see them
+    QSet<QString> members;         ///< well-known members, "host:port"
+    QStringList modesBeforeHa;     ///< of the event processor, enabled and in front of HA
+    bool findsMembers = false;     ///< clustering is on, or it has a way of its own
     bool isVaultEncrypted = false; ///< ciphertool.sh has run
     bool hasSvnAlias = false;
     int taskServerCount = -1; ///< -1: none stands there
@@ -47,7 +44,7 @@ struct HomeNames {
     bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts
     bool isInHa = false;            ///< whose presentation port nobody opens
     bool isPresenter = false;       ///< in HA mode, but no worker (facts: event processing, modes)
-    bool hasLocalSpark = false;     ///< "local" serves as well as "carbon" there
+    QString sparkMaster; ///< "local" serves as well as "carbon" there; empty: the version's
 };
 
 /// Those of a stock pack, and of what is added to one.

@@ -15,6 +15,17 @@ struct EditTemplate {
     QString when; ///< "flag" or "!flag"; several, all of which must hold, are separated by blanks
     QString forEach; ///< name of a list fact
     int line = 0;    ///< of the profile
+    // Of its file:
+    QString path;
+    DocumentKind kind = DocumentKind::Xml;
+    bool isOptional = false;
+    // For reading it back:
+    bool isTrimmed = false; ///< by the product
+    /// What every stock pack has there, if anything; * stands for any end (facts: files, original
+    /// settings).
+    std::optional<QString> stock;
+    QString issue; ///< id of the error of a home that differs; empty: the home works as it is
+    QString what;  ///< "the cluster domain": what a value is called that homes have in common
 };
 
 struct FileTemplate {
@@ -23,13 +34,6 @@ struct FileTemplate {
     QString when;
     bool optional = false; ///< a pack without this file is not an error
     QList<EditTemplate> edits = {};
-};
-
-/// A place of an XML file that is read and never written.
-struct ReadTemplate {
-    QString file; ///< below the folder of the configuration
-    QString at;
-    bool secret = false;
 };
 
 /// Files from the administrator's machine that go into each home.
@@ -102,7 +106,9 @@ struct ProductProfile {
     QList<PortTemplate> ports;
     QList<FileTemplate> files;
     QList<CopyTemplate> copies;
-    QMap<QString, ReadTemplate> reads; ///< by id
+    /// All edits, each with the `when` of its file too, and the places that are only read: those
+    /// have no `why`.
+    QList<EditTemplate> places;
 
     /// The folder below the home that holds the analytics server: "" or, in an EI pack,
     /// "wso2/analytics" (facts: versions, folders).

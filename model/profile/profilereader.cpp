@@ -22,6 +22,10 @@ constexpr std::array kVerbs{
     Word{EditVerb::Ensure, "ensure"_L1}, Word{EditVerb::SetChildren, "set-children"_L1},
     Word{EditVerb::JavaOption, "java-option"_L1}};
 
+/// What edits and <read> may have.
+const QStringList kOfPlaces{u"secret"_s, u"default"_s, u"trimmed"_s,
+                            u"stock"_s,  u"issue"_s,   u"what"_s};
+
 /// An attribute of <traits>.
 template <typename Value>
 struct Trait {
@@ -222,7 +226,7 @@ private:
     void readCopy()
     {
         const auto values = readAttributes({u"id"_s, u"for-each"_s, u"to"_s, u"why"_s}, {});
-        if (!factNames().lists.contains(values[u"for-each"_s]))
+        if (!everyFact().lists.contains(values[u"for-each"_s]))
             refuse(u"there is no list fact \"%1\""_s.arg(values[u"for-each"_s]));
         m_profile.copies.append({values[u"id"_s], values[u"for-each"_s],
                                  withConfiguration(values[u"to"_s]), values[u"why"_s],
@@ -230,13 +234,33 @@ private:
         m_xml.skipCurrentElement();
     }
 
+    EditTemplate placeOf(const QHash<QString, QString> &values)
+    {
+        const auto optional = [&values](const QString &name) {
+            return values.contains(name) ? std::optional(values[name]) : std::nullopt;
+        };
+        EditTemplate place;
+        place.line = int(m_xml.lineNumber());
+        place.op.id = values[u"id"_s];
+        place.op.at = values[u"at"_s];
+        place.op.secret = toBool(values[u"secret"_s]);
+        place.op.preset = optional(u"default"_s);
+        place.isTrimmed = toBool(values[u"trimmed"_s]);
+        place.stock = optional(u"stock"_s);
+        place.issue = values[u"issue"_s];
+        place.what = values[u"what"_s];
+        return place;
+    }
+
     void readPlace()
     {
-        const auto values = readAttributes({u"id"_s, u"file"_s, u"at"_s}, {u"secret"_s});
-        if (const Result<XmlPath> path = parseXmlPath(values[u"at"_s]); !path)
-            refuse(path.error().message);
-        m_profile.reads.insert(values[u"id"_s],
-                               {values[u"file"_s], values[u"at"_s], toBool(values[u"secret"_s])});
+        const auto values =
+            readAttributes({u"id"_s, u"file"_s, u"at"_s}, kOfPlaces + QStringList{u"optional"_s});
+        EditTemplate place = placeOf(values);
+        place.path = m_profile.configuration + u'/' + values[u"file"_s];
+        place.isOptional = toBool(values[u"optional"_s]);
+        checkPaths(place.kind, place.op);
+        m_profile.places.append(place);
         m_xml.skipCurrentElement();
     }
 
@@ -266,21 +290,17 @@ private:
         if (!hasFragment)
             required.append(u"value"_s);
         const auto values =
-            readAttributes(required, {u"after"_s, u"when"_s, u"for-each"_s, u"secret"_s, u"value"_s,
-                                      u"once"_s, u"default"_s});
-        EditTemplate edit;
-        edit.line = int(m_xml.lineNumber());
-        edit.op = {values[u"id"_s],
-                   verb,
-                   values[u"at"_s],
-                   values[u"value"_s],
-                   values[u"after"_s],
-                   {},
-                   toBool(values[u"secret"_s]),
-                   toBool(values[u"once"_s]),
-                   values.contains(u"default"_s) ? std::optional(values[u"default"_s])
-                                                 : std::nullopt,
-                   values[u"why"_s]};
+            readAttributes(required, kOfPlaces + QStringList{u"after"_s, u"when"_s, u"for-each"_s,
+                                                             u"value"_s, u"once"_s});
+        EditTemplate edit = placeOf(values);
+        edit.op.verb = verb;
+        edit.op.value = values[u"value"_s];
+        edit.op.after = values[u"after"_s];
+        edit.op.once = toBool(values[u"once"_s]);
+        edit.op.why = values[u"why"_s];
+        edit.path = file.path;
+        edit.kind = file.kind;
+        edit.isOptional = file.optional;
         edit.when = values[u"when"_s];
         edit.forEach = values[u"for-each"_s];
         const QString text = m_xml.readElementText();
@@ -292,13 +312,14 @@ private:
         checkPlaceholders(edit);
         checkPaths(file.kind, edit.op);
         file.edits.append(edit);
+        m_profile.places.emplaceBack(edit).when.append(u' ' + file.when);
     }
 
     void checkFlags(const QString &when)
     {
         for (const QString &word : when.split(u' ', Qt::SkipEmptyParts)) {
             const QString name = word.startsWith(u'!') ? word.mid(1) : word;
-            if (!factNames().flags.contains(name))
+            if (!everyFact().flags.contains(name))
                 refuse(u"there is no flag fact \"%1\""_s.arg(name));
         }
     }
@@ -316,15 +337,13 @@ private:
 
     void checkPlaceholders(const EditTemplate &edit)
     {
-        const FactNames &names = factNames();
+        const Facts &names = everyFact();
         if (!edit.forEach.isEmpty() && !names.lists.contains(edit.forEach))
             refuse(u"there is no list fact \"%1\""_s.arg(edit.forEach));
         const QString texts = edit.op.at + edit.op.value + edit.op.after;
         for (const QString &name : placeholdersIn(texts)) {
-            const bool known = name.startsWith(u"item."_s)
-                                   ? names.lists.value(edit.forEach).contains(name.mid(5))
-                                   : names.texts.contains(name);
-            if (!known)
+            if (!names.texts.contains(name) &&
+                !names.lists.value(edit.forEach).value(0).contains(name))
                 refuse(u"there is no fact \"%1\""_s.arg(name));
         }
     }
@@ -340,18 +359,16 @@ private:
 /// Ids name edits in previews and tests, so each stands once.
 Result<> checkIds(const ProductProfile &profile, const QString &file)
 {
-    QSet<QString> seen(profile.reads.keyBegin(), profile.reads.keyEnd());
+    QSet<QString> seen;
     const auto add = [&seen, &file](const QString &id, int line) -> Result<> {
         if (seen.contains(id))
             return fail(u"the id \"%1\" stands twice"_s.arg(id), file, line);
         seen.insert(id);
         return {};
     };
-    for (const FileTemplate &content : profile.files) {
-        for (const EditTemplate &edit : content.edits) {
-            if (Result<> unique = add(edit.op.id, edit.line); !unique)
-                return unique;
-        }
+    for (const EditTemplate &place : profile.places) {
+        if (Result<> unique = add(place.op.id, place.line); !unique)
+            return unique;
     }
     for (const CopyTemplate &copy : profile.copies) {
         if (Result<> unique = add(copy.id, copy.line); !unique)

@@ -1,8 +1,8 @@
 #include "rollout/nodesnapshots.h"
 
 #include "export/ansiblevars.h"
+#include "pack/packfiles.h"
 #include "pack/snapshot.h"
-#include "pack/stockvalues.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -31,7 +31,7 @@ Result<> startFrom(const QString &file, NodePlan &node, const ClusterWork &work)
     const Result<Snapshot> snapshot = file.isEmpty() ? fail({}) : openSnapshot(file);
     if (!snapshot && !file.isEmpty())
         return tl::unexpected(snapshot.error());
-    const bool isNew = !snapshot || editedFiles(*snapshot, *work.profile).isEmpty();
+    const bool isNew = !snapshot || PackFiles(*snapshot, *work.profile).edited().isEmpty();
     if (isNew && !node.snapshot.isEmpty() && node.like.isEmpty()) {
         if (work.isPreview)
             return {};

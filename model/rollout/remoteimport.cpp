@@ -1,6 +1,7 @@
 #include "rollout/remoteimport.h"
 
 #include "export/nodescripts.h"
+#include "home/home.h"
 #include "pack/packproduct.h"
 #include "profile/profilecatalog.h"
 #include "rollout/hostkeys.h"
@@ -62,7 +63,7 @@ struct ClusterPlace {
     QString domain;
     QString host;
     QString port;
-    QList<Member> members;
+    QList<HomeValue> members;
 };
 
 ClusterPlace membershipOf(const Snapshot &snapshot)
@@ -72,17 +73,13 @@ ClusterPlace membershipOf(const Snapshot &snapshot)
                                     : recognised->profile != nullptr
                                         ? recognised->profile
                                         : profileById(recognised->candidates.value(0));
-    const Result<HomeFiles> files =
-        profile == nullptr ? fail({}) : HomeFiles::load(snapshot, *profile);
-    if (!files)
+    if (profile == nullptr)
         return {}; // the import will say why
-    const HomeValues values = readBack(*files, *profile, stockNames(*profile));
-    const auto textOf = [&values](const QString &edit) {
-        return values.value(edit).text.trimmed();
-    };
-    return {textOf(u"clustering.domain"_s), textOf(u"clustering.host"_s),
-            textOf(u"clustering.port"_s),
-            isClustered(values) ? membersOf(*files) : QList<Member>()};
+    PackFiles files(snapshot, *profile);
+    const Home home = readHome(files, *profile);
+    return {files.value(u"clustering.domain"_s).text.trimmed(),
+            files.value(u"clustering.host"_s).text, files.value(u"clustering.port"_s).text,
+            home.isClustered ? home.members : QList<HomeValue>()};
 }
 
 /// Leaves out the servers of other clusters on that host. A member may have a wrong address.
@@ -256,11 +253,11 @@ void RemoteImport::findMembers()
         u"\\A(?!127\\.|localhost:)(%1):(\\d+)\\z"_s.arg(kHostPattern));
     QStringList names;
     for (const Snapshot &snapshot : std::as_const(m_snapshots)) {
-        for (const Member &member : membershipOf(snapshot).members) {
-            const QRegularExpressionMatch parts = endpoint.match(member.endpoint);
-            if (!parts.hasMatch() || m_seen.contains(member.endpoint))
+        for (const HomeValue &member : membershipOf(snapshot).members) {
+            const QRegularExpressionMatch parts = endpoint.match(member.text);
+            if (!parts.hasMatch() || m_seen.contains(member.text))
                 continue;
-            m_seen.append(member.endpoint);
+            m_seen.append(member.text);
             if (!names.contains(parts.captured(1))) {
                 names.append(parts.captured(1));
                 m_waiting.append({m_user, names.last()});

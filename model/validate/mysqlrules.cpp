@@ -1,4 +1,3 @@
-#include "home/datasources.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
 #include "support/text.h"

@@ -1,6 +1,5 @@
 #include "verify/verdictchecks.h"
 
-#include "profile/facts.h"
 #include "support/text.h"
 #include "validate/ruletools.h"
 
@@ -12,7 +11,7 @@ namespace {
 
 bool isHaWorker(const VerdictInput &c)
 {
-    return flagFactsFor(c.profile, c.plan, c.node()).flags.value(u"node.isHaWorker"_s);
+    return das::isHaWorker(c.plan, c.node());
 }
 
 bool isAnalyzer(const VerdictInput &c)

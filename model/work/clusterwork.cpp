@@ -4,8 +4,8 @@
 #include "apply/homechanges.h"
 #include "apply/writtenfiles.h"
 #include "pack/packproduct.h"
+#include "pack/packsurvey.h"
 #include "pack/snapshot.h"
-#include "pack/stockvalues.h"
 #include "support/text.h"
 
 #include <QDateTime>

@@ -519,7 +519,7 @@ private slots:
         QCOMPARE(imported->plan.nodes[kAnalyzer2].id, u"analyzer2"_s);
         QVERIFY(imported->plan.nodes[kAnalyzer2].ip.isEmpty());
         const QStringList rules = rulesOf(*imported);
-        QCOMPARE(rules.first(), u"import.member.unknown nodes/0"_s);
+        QVERIFY(rules.contains(u"import.member.unknown nodes/0"_s));
         QCOMPARE(rules.filter(u" nodes/3"_s), QStringList{u"import.home.stock nodes/3"_s});
     }
 

@@ -3,8 +3,8 @@
 #include "change/linediff.h"
 #include "document/secretvalues.h"
 #include "export/bundle.h"
-#include "import/keptsnapshots.h"
 #include "session/plansession.h"
+#include "work/keptsnapshots.h"
 
 #include <QtConcurrentRun>
 

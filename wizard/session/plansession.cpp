@@ -1,6 +1,5 @@
 #include "session/plansession.h"
 
-#include "import/keptsnapshots.h"
 #include "plan/databases.h"
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
@@ -9,6 +8,7 @@
 #include "session/recentplans.h"
 #include "support/fileio.h"
 #include "validate/validate.h"
+#include "work/keptsnapshots.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -5,19 +5,20 @@
         <set id="ha.modeOff" at="/eventProcessorConfiguration/mode[@name='${item.name}']/@enable" value="false"
              for-each="eventProcessor.modesBeforeHa" when="node.isHaWorker" why="The first enabled mode wins, and HA comes later"/>
         <set id="ha.on" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="true" when="node.isHaWorker"
-             why="One receiver is active, the other is on standby"/>
+             why="One receiver is active, the other is on standby" stock="false"/>
         <set id="ha.worker" at="/eventProcessorConfiguration/mode[@name='HA']/nodeType/worker/@enable" value="true"
              when="node.isHaWorker node.isPresenter" why="One receiver is active, the other is on standby"/>
         <set id="ha.eventSync" at="/eventProcessorConfiguration/mode[@name='HA']/eventSync/hostName" value="${node.ip}"
-             when="node.isHaWorker" why="Address for event sync with the other receiver"/>
+             when="node.isHaWorker" why="Address for event sync with the other receiver" issue="import.ha.host"/>
         <set id="ha.management" at="/eventProcessorConfiguration/mode[@name='HA']/management/hostName" value="${node.ip}"
-             when="node.isHaWorker" why="Address for state requests of the other receiver"/>
+             when="node.isHaWorker" why="Address for state requests of the other receiver" issue="import.ha.host"/>
         <set id="ha.presentation" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/hostName" value="${node.ip}"
              when="node.isHaWorker" why="0.0.0.0 would be announced to the other nodes"/>
         <set id="ha.presentationPort" at="/eventProcessorConfiguration/mode[@name='HA']/presentation/port" value="11002"
              when="node.isHaWorker !node.isInHa" why="The original 11000 is also the port of the Spark worker"/>
         <set id="ha.persistence" at="/eventProcessorConfiguration/mode[@name='HA']/persistence/@enable" value="${eventProcessor.persistence}" default="false"
-             when="node.isHaWorker product.hasHaPersistence" why="Persists event-processing state"/>
+             when="node.isHaWorker product.hasHaPersistence" why="Persists event-processing state"
+             trimmed="true" issue="import.ha.persistence" what="the persistence of HA mode"/>
         <set id="ha.distributedOff" at="/eventProcessorConfiguration/mode[@name='Distributed']/@enable" value="false" default="false"
              why="Requires a Storm cluster"/>
         <set id="single.haOff" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="false" default="false" when="!node.isHaWorker !node.isPresenter"

@@ -4,12 +4,12 @@
         <uncomment id="hdfs.provider" at="/datasources-configuration/providers/provider[.='org.wso2.carbon.datasource.reader.hadoop.HDFSDataSourceReader']"
                    value="org.wso2.carbon.datasource.reader.hadoop.HDFSDataSourceReader"
                    when="eventStore.isHBase fileSystem.isOpen" why="Loads the HDFS datasource"/>
-        <ensure id="hdfsFs" once="true" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB_HDFS']"
+        <ensure id="hdfsFs" once="true" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${hbase.source}']"
                 when="eventStore.isHBase fileSystem.isOpen" why="The index data in HDFS">
             <![CDATA[
 <datasource>
-    <name>WSO2_ANALYTICS_FS_DB_HDFS</name>
+    <name>${hdfs.source}</name>
     <description>The index data in HDFS</description>
     <jndiConfig>
         <name>jdbc/WSO2HDFSDB</name>
@@ -25,10 +25,12 @@
 </datasource>
 ]]>
         </ensure>
-        <uncomment id="hdfsFs.url" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB_HDFS']/definition/configuration/property[name='fs.default.name']/value"
-                   value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"/>
-        <uncomment id="hdfsFs.dataDir" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB_HDFS']/definition/configuration/property[name='dfs.data.dir']/value"
-                   value="${eventStore.dfsDataDir}" when="eventStore.isHBase fileSystem.isOpen eventStore.dfsDataDir" why="The data folder"/>
+        <uncomment id="hdfsFs.url" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='fs.default.name']/value"
+                   value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"
+                   trimmed="true" issue="import.hdfs.url" what="the HDFS address"/>
+        <uncomment id="hdfsFs.dataDir" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='dfs.data.dir']/value"
+                   value="${eventStore.dfsDataDir}" when="eventStore.isHBase fileSystem.isOpen eventStore.dfsDataDir" why="The data folder"
+                   trimmed="true" issue="import.hdfs.folder" what="the HDFS data folder"/>
         <set id="fileSystemDb.url" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/url"
              value="${eventStore.url}" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The index data is in a database"/>
         <set id="fileSystemDb.user" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/username"
@@ -43,7 +45,7 @@
              value="org.wso2.carbon.analytics.datasource.hbase.HDFSAnalyticsFileSystem" when="eventStore.isHBase fileSystem.isOpen"
              why="The index data is in HDFS"/>
         <set id="fileSystem.hdfs.dataSource" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
-             value="WSO2_ANALYTICS_FS_DB_HDFS" when="eventStore.isHBase fileSystem.isOpen" why="The HDFS datasource"/>
+             value="${hdfs.source}" when="eventStore.isHBase fileSystem.isOpen" why="The HDFS datasource"/>
         <set id="fileSystem.mysql" at="/analytics-dataservice-configuration/analytics-file-system/implementation"
              value="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsFileSystem" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen"
              why="The index data is in a database"/>

@@ -4,7 +4,7 @@
 <part>
     <file path="${product.configuration}/datasources/analytics-datasources.xml" kind="xml">
         <set id="processedDb.url" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/url"
-             value="${processedData.url}" when="processedData.isPlanned" why="The JDBC URL"/>
+             value="${processedData.url}" when="processedData.isPlanned" why="The JDBC URL" stock="jdbc:h2:*"/>
         <set id="processedDb.user" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/username"
              value="${processedData.user}" when="processedData.isPlanned" why="The user of the database"/>
         <set id="processedDb.password" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/password"
@@ -14,7 +14,7 @@
         <set id="processedDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/validationQuery"
              value="${processedData.validationQuery}" when="processedData.needsQuery processedData.isPlanned" why="Test query for this type of database"/>
         <set id="eventDb.url" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/url"
-             value="${eventStore.url}" when="eventStore.isPlanned eventStore.isDatabase" why="The JDBC URL"/>
+             value="${eventStore.url}" when="eventStore.isPlanned eventStore.isDatabase" why="The JDBC URL" stock="jdbc:h2:*"/>
         <set id="eventDb.user" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/username"
              value="${eventStore.user}" when="eventStore.isPlanned eventStore.isDatabase" why="The user of the database"/>
         <set id="eventDb.password" at="/datasources-configuration/datasources/datasource[name='${eventStore.source}']/definition/configuration/password"
@@ -49,18 +49,23 @@
 ]]>
         </ensure>
         <uncomment id="hbaseDb.master" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.master']/value"
-                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master"/>
+                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master"
+                   trimmed="true" issue="import.hbase.master" what="the HBase master"/>
         <uncomment id="hbaseDb.quorum" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.quorum']/value"
-                   value="${eventStore.zookeeperQuorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"/>
+                   value="${eventStore.zookeeperQuorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"
+                   trimmed="true" issue="import.hbase.quorum" what="the ZooKeeper quorum"/>
         <uncomment id="hbaseDb.clientPort" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.property.clientPort']/value"
-                   value="${eventStore.zookeeperPort}" default="2181" when="eventStore.isHBase" why="The port of the ZooKeeper quorum"/>
+                   value="${eventStore.zookeeperPort}" default="2181" when="eventStore.isHBase" why="The port of the ZooKeeper quorum"
+                   trimmed="true" issue="import.hbase.port" what="the ZooKeeper port"/>
         <uncomment id="hbaseDb.znodeParent" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='zookeeper.znode.parent']/value"
-                   value="${eventStore.znodeParent}" default="/hbase" when="eventStore.isHBase" why="HBase's znode in ZooKeeper"/>
+                   value="${eventStore.znodeParent}" default="/hbase" when="eventStore.isHBase" why="HBase's znode in ZooKeeper"
+                   trimmed="true" issue="import.hbase.znode" what="the ZooKeeper node of HBase"/>
     </file>
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml">
         <set id="store.events.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
-             when="eventStore.isHBase" why="EVENT_STORE is in HBase"/>
+             when="eventStore.isHBase" why="EVENT_STORE is in HBase"
+             stock="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"/>
         <set id="store.events.hbase.dataSource"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='datasource']"
              value="${hbase.source}" when="eventStore.isHBase" why="The HBase datasource"/>

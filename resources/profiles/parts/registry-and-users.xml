@@ -39,7 +39,7 @@
 ]]>
         </ensure>
         <set id="userDb.url" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/url"
-             value="${users.url}" when="users.isPlanned" why="The JDBC URL"/>
+             value="${users.url}" when="users.isPlanned" why="The JDBC URL" stock=""/>
         <set id="userDb.user" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/username"
              value="${users.user}" when="users.isPlanned" why="The user of the database"/>
         <set id="userDb.password" at="/datasources-configuration/datasources/datasource[name='${users.source}']/definition/configuration/password"
@@ -123,11 +123,11 @@
         <set id="configRegistryDb.validationQuery" at="/datasources-configuration/datasources/datasource[name='${configRegistry.source}']/definition/configuration/validationQuery"
              value="${configRegistry.validationQuery}" when="configRegistry.needsQuery configRegistry.isPlanned" why="Test query for this type of database"/>
         <set id="carbonDb.url" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/url"
-             value="${local.url}" when="local.isPlanned" why="The JDBC URL"/>
+             value="${local.url}" when="local.isPlanned" why="The JDBC URL" stock="jdbc:h2:*"/>
     </file>
     <file path="${product.configuration}/datasources/metrics-datasources.xml" kind="xml">
         <set id="metricsDb.url" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/url"
-             value="${metrics.url}" when="metrics.isPlanned" why="The JDBC URL"/>
+             value="${metrics.url}" when="metrics.isPlanned" why="The JDBC URL" stock="jdbc:h2:*"/>
         <set id="metricsDb.user" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/username"
              value="${metrics.user}" when="metrics.isPlanned" why="The user of the database"/>
         <set id="metricsDb.password" at="/datasources-configuration/datasources/datasource[name='${metrics.source}']/definition/configuration/password"
@@ -199,7 +199,8 @@
 ]]>
         </ensure>
         <set id="registry.mount.governance.kind" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
-             value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local governance registry is replaced"/>
+             value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local governance registry is replaced"
+             stock=""/>
         <ensure id="registry.mount.config" at="/wso2registry/mount[@path='/_system/config']"
                 after="/wso2registry/mount[@path='/_system/governance']" once="true" when="registry.isPlanned"
                 why="All nodes share one config registry">
@@ -215,10 +216,12 @@
         <set id="registry.mount.config.target" at="/wso2registry/mount[@path='/_system/config']/targetPath"
              value="${configMount.target}" when="registry.isPlanned registry.hasConfigPath" why="The path of the config registry"/>
         <set id="registry.mount.config.kind" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
-             value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"/>
+             value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"
+             stock=""/>
     </file>
     <file path="${product.configuration}/user-mgt.xml" kind="xml">
         <set id="users.dataSource" at="/UserManager/Realm/Configuration/Property[@name='dataSource']"
-             value="${users.jndiName}" when="users.isPlanned" why="Users and roles are in the shared database"/>
+             value="${users.jndiName}" when="users.isPlanned" why="Users and roles are in the shared database"
+             stock="jdbc/WSO2CarbonDB"/>
     </file>
 </part>

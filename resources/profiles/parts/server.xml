@@ -4,26 +4,27 @@
 <part>
     <file path="${product.configuration}/carbon.xml" kind="xml">
         <uncomment id="server.offset" at="/Server/Ports/Offset" value="${node.portOffset}" default="0"
-             why="Port offset, for several nodes on one host"/>
+             why="Port offset, for several nodes on one host" stock="${node.portOffset}"/>
         <uncomment id="sync.enabled" at="/Server/DeploymentSynchronizer/Enabled" value="${sync.enabled}" default="false"
-             why="Turns the deployment synchronizer on or off"/>
+             why="Turns the deployment synchronizer on or off" stock="false"/>
         <uncomment id="sync.autoCommit" at="/Server/DeploymentSynchronizer/AutoCommit" value="${sync.autoCommit}" default="false"
              why="Only one node commits"/>
         <uncomment id="sync.autoCheckout" at="/Server/DeploymentSynchronizer/AutoCheckout" value="true" when="sync.isSvn"
-             why="Every node checks out the artifacts"/>
+             why="Every node checks out the artifacts" issue="import.sync.checkout"/>
         <uncomment id="sync.type" at="/Server/DeploymentSynchronizer/RepositoryType" value="svn" when="sync.isSvn"
-             why="Artifacts are in Subversion"/>
+             why="Artifacts are in Subversion" issue="import.sync.type"/>
         <uncomment id="sync.url" at="/Server/DeploymentSynchronizer/SvnUrl" value="${deploymentSync.url}" when="sync.isSvn"
-             why="The Subversion repository of the artifacts"/>
+             why="The Subversion repository of the artifacts" issue="import.sync.url" what="the Subversion repository"/>
         <uncomment id="sync.user" at="/Server/DeploymentSynchronizer/SvnUser" value="${deploymentSync.user}" when="sync.isSvn"
-             why="The Subversion user"/>
+             why="The Subversion user" issue="import.sync.user" what="the Subversion user"/>
         <uncomment id="sync.password" at="/Server/DeploymentSynchronizer/SvnPassword" value="${svn.password}" when="sync.isSvn svn.hasPassword"
              secret="true" why="The Subversion password"/>
         <uncomment id="sync.appendTenantId" at="/Server/DeploymentSynchronizer/SvnUrlAppendTenantId"
-             value="${deploymentSync.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"/>
+             value="${deploymentSync.appendTenantId}" default="true" when="sync.isSvn" why="Separate folder for each tenant"
+                   issue="import.sync.tenant" what="the use of a folder for each tenant"/>
         <uncomment id="server.hostName" at="/Server/HostName" value="${node.hostName}" when="node.hostName"
-                   why="Host name for users and clients"/>
+                   why="Host name for users and clients" stock=""/>
         <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
-                   after="/Server/HostName" why="Host name of the management console"/>
+                   after="/Server/HostName" why="Host name of the management console" stock=""/>
     </file>
 </part>

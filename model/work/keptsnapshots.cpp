@@ -1,4 +1,4 @@
-#include "import/keptsnapshots.h"
+#include "work/keptsnapshots.h"
 
 #include "document/secretvalues.h"
 #include "pack/snapshot.h"
