@@ -65,11 +65,13 @@ Result<QList<HomeChanges>> homesToWrite(QList<HomeChanges> homes)
     return homes;
 }
 
-/// No server runs as root: where root owns a file, the server reads it through its group.
+/// The server may read a file through its group: where root owns it, since no server runs as root,
+/// and where somebody has closed it to all but that group.
 int modeFor(const QString &target, int mode)
 {
     const std::optional<struct stat> status = statusOf(target).value_or(std::nullopt);
-    const bool needsGroup = status && status->st_uid == 0 && status->st_gid != 0;
+    const bool needsGroup = status && ((status->st_uid == 0 && status->st_gid != 0) ||
+                                       (status->st_mode & S_IROTH) == 0);
     return needsGroup ? mode | int(status->st_mode & S_IRGRP) : mode;
 }
 

@@ -87,9 +87,9 @@ compare_without() { # PATH LINES SHA256
     [ "$(sed "$blanks" <"$home/$1" | hash_of_input)" != "$3" ] || is_alike=1
 }
 
-# No server runs as root: where root owns a file, the server reads it through its group.
+# The server may read a file through its group: where root owns it, and where somebody has closed it to all but that group.
 close_to_others() { # FILE
-    if [ -n "$(find "$1" -prune -user 0 ! -group 0)" ]; then
+    if [ -n "$(find "$1" -prune \( -user 0 ! -group 0 -o ! -perm -004 \))" ]; then
         chmod g-wx,o= -- "$1"
     else
         chmod go= -- "$1"

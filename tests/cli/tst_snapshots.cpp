@@ -550,16 +550,25 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
+    void a_server_that_reads_through_its_group_can_go_on_reading_data()
+    {
+        QTest::addColumn<uint>("owner");
+        QTest::addColumn<QFile::Permissions>("others");
+        QTest::newRow("of root") << 0U << QFile::Permissions(QFile::ReadOther);
+        QTest::newRow("closed to others") << 1234U << QFile::Permissions();
+    }
     void a_server_that_reads_through_its_group_can_go_on_reading()
     {
+        QFETCH(const uint, owner);
+        QFETCH(const QFile::Permissions, others);
         if (::geteuid() != 0)
             QSKIP("only root has such files");
         setUpByHand();
         const QString file = kConf + u"datasources/master-datasources.xml"_s;
         const QStringList nodes{u"receiver1"_s, u"receiver2"_s};
-        const QFile::Permissions hardened = kPrivateFile | QFile::ReadGroup;
+        const QFile::Permissions hardened = kPrivateFile | QFile::ReadGroup | others;
         for (const QString &node : nodes) {
-            QCOMPARE(::chown(qPrintable(home(node) + file), 0, 65534), 0);
+            QCOMPARE(::chown(qPrintable(home(node) + file), owner, 65534), 0);
             QVERIFY(QFile::setPermissions(home(node) + file, hardened));
         }
         import();
