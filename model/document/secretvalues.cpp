@@ -12,7 +12,7 @@ namespace {
 /// How the names of secrets end in the products' files: passwords, Amazon's and Hadoop's keys,
 /// Hazelcast's licence, the key of OpenID.
 const QString kSecretName =
-    u"(?:(?<!salted)password|passwd|passphrase|pass|pwd|secret|token|"
+    u"(?:(?<!salted)password|passwd|passphrase|pass|pwd|secret|token|credentials?|"
     "(?:secret|secret[._-]?access|api|license|associationserver)[._-]?key)"_s;
 
 /// The values of the packs themselves.
@@ -29,7 +29,7 @@ bool mayHoldSecret(QStringView text)
     for (const QChar c : text) {
         last = (last << 8 | (c.cell() | 0x20)) & 0xffffff;
         if (last == packed("pas") || last == packed("pwd") || last == packed("sec") ||
-            last == packed("tok") || last == packed("key"))
+            last == packed("tok") || last == packed("key") || last == packed("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
@@ -54,8 +54,8 @@ QStringList notations()
         named + uR"([^<>]*?\bvalue)"_s + quoted,
         // keystorePass="value", password='value'
         uR"(\b)"_s + name + quoted,
-        // jdbc:...?user=x&password=value, &trustStorePassword=value
-        u"[?&;]"_s + name + uR"(=(?<value>[^&;<>"'\s]+))"_s,
+        // jdbc:...?user=x&password=value, &trustStorePassword=value, <properties>password=value
+        u"[?&;>(,]"_s + name + uR"(=(?<value>[^&;<>"'\s]+))"_s,
         // http://user:value@host
         uR"(://[^\s/:@"'<>]*:(?<value>[^\s/"'<>]+)@)"_s,
         // jdbc:oracle:thin:user/value@host

@@ -62,6 +62,9 @@ function measure(kind, lead, rest,    end) {
     } else if (kind == "echo") {
         if (match(rest, /^[^\n]*password-(tmp|persist)/) && match(substr(rest, 1, RLENGTH), /.*[>|]/))
             size = RLENGTH - 1 # that of the keystore, for Secure Vault
+    } else if (kind == "client") {
+        if (match(text, /^[^\n]*[ \t]-p[^ \t\r\n]/) && (skip = RLENGTH - 1)) # in its own case: -P is the port
+            size = match(substr(text, RLENGTH), /[ \t\r\n]/) - 1
     } else if (kind == "comment" || kind == "remark") {
         end = match(rest, kind == "remark" ? "\n" : "-->|<|>")
         if (match(substr(rest, 1, end - 1), /password|passwd|passphrase|pwd/)) {
@@ -123,6 +126,8 @@ function hidden(whole,    end, word, gap, quote, rest) {
         hide(end "=\\\\?" quote, "quoted")
         hide("[$][{]" word ":?[=-]", "^[^}\n]+")
         hide("[ \t]--?[a-z]*pass(word)?[ \t]+", "^[^ \t\r\n]+")
+        hide("mysql(admin|dump)?", "client")
+        hide("[ \t](-u|--user)[ \t=]*[^ \t\r\n:$]+:", "^[^ \t\r\n\"\047]+")
         hide("(echo|printf)[ \t]", "echo")
         hide("\n[ \t#!]*(export[ \t]+)?([a-z_][a-z0-9_.-]*)?" end "([ \t]*[=:][ \t]*|[ \t]+)", "line")
         hide("\n[ \t]*#+[ \t]", "remark")

@@ -217,7 +217,9 @@ private slots:
              {"export DB_PASSWORD='Qq Zz'", ": ${DB_PASSWORD:=Qq}", "java -Da.password=Qq\\$Zz b",
               "keytool -storepass Qq -file a", "java -Da.password=\"Qq Zz\" \\\n b",
               "# the old password: Qq", "echo 'Qq>Zz' > $CARBON_HOME/password-tmp",
-              "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"", "export A=1 DB_PASSWORD=Qq && PASS='Zz'"})
+              "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"", "export A=1 DB_PASSWORD=Qq && PASS='Zz'",
+              "until mysql -h db -pQq -P3306 -e 'SELECT 1'; do :; done",
+              "curl -s -u 'a:Qq' b --user c:Zz"})
             row("bin/wso2server.sh", text);
         row("repository/conf/security/cipher-text.properties",
             "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");

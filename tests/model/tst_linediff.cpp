@@ -179,6 +179,10 @@ private slots:
                                    << u"<Connector keystorePass=\"********\" port=\"1\"/>"_s;
         QTest::newRow("url") << u"jdbc:mysql://h/d?user=a&amp;password=b&amp;c=d"_s
                              << u"jdbc:mysql://h/d?user=a&amp;password=********&amp;c=d"_s;
+        QTest::newRow("first of a list")
+            << u"<a>keyStorePassword=x;b=c</a>"_s << u"<a>keyStorePassword=********;b=c</a>"_s;
+        QTest::newRow("credentials") << u"<a name='naming.credentials'>x</a>"_s
+                                     << u"<a name='naming.credentials'>********</a>"_s;
         QTest::newRow("properties file")
             << u"a=b\nremote.password = x y\nc=d"_s << u"a=b\nremote.password = ********\nc=d"_s;
         QTest::newRow("value beside the name")
