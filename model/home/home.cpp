@@ -146,6 +146,7 @@ void readModes(PackFiles &files, Home &home)
             home.names.modesBeforeHa.append(name);
     }
     home.isHaWorker = isHa(home.mode.text) && files.value(u"ha.worker"_s).text != "false"_L1;
+    home.names.usesStorm = home.isClustered && home.mode.text.toLower() == "distributed"_L1;
     home.names.isInHa = home.isClustered && home.isHaWorker;
     home.names.isPresenter = isHa(home.mode.text) && !home.isHaWorker;
 }
@@ -252,6 +253,7 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.sparkMaster = u"local"_s;
+    home.names.hasOffsetOption = files.value(u"launcher.offset"_s).isThere;
     home.names.hasSvnAlias = files.value(u"vault.sync"_s).isThere;
     home.names.isVaultEncrypted =
         isEncrypted(files

@@ -177,7 +177,7 @@ void checkHa(Import &import)
     qsizetype workers = 0;
     for (const HomeReading &home : std::as_const(import.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
-        if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
+        if (!home.isHaWorker && isReceiver && home.rolesAreKnown && !home.names.usesStorm)
             without.append(&home);
         else if (home.isHaWorker && !isReceiver)
             import.add(home, home.mode.place,

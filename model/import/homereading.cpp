@@ -45,6 +45,7 @@ bool HomeReading::ignores(const QString &place) const
         return !isOn && place.startsWith(part) && place != key;
     };
     return isOff("sync."_L1, "sync.enabled"_L1, at(u"sync.enabled"_s).text == "true"_L1) ||
+           isOff("server.offset"_L1, {}, !names.hasOffsetOption) ||
            isOff("ha."_L1, {}, isHaWorker) ||
            isOff("spark."_L1, {}, roles.testFlag(Role::Analyzer)) || // (facts: spark, settings)
            isOff("hbaseDb."_L1, {}, at(u"hbaseDb"_s).isThere) ||

@@ -80,7 +80,7 @@ void takeKinds(Import &import)
     // Any other word means the analyzers' own cluster (facts: spark, master setting).
     Observations masters = import.observe(u"spark.master"_s);
     for (Observation &each : masters) {
-        if (!each.value.text.startsWith("spark://"_L1))
+        if (!isExternalSpark(each.value.text))
             each.value.text.clear();
     }
     takeAgreed(import, u"spark/master"_s, masters, u"import.spark.external"_s,

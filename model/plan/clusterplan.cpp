@@ -107,6 +107,12 @@ bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
     return false;
 }
 
+bool isExternalSpark(const QString &master)
+{
+    return master.startsWith("spark://"_L1) || master.startsWith("mesos"_L1) ||
+           master == "yarn-client"_L1;
+}
+
 bool isSvnKitBundle(const QString &path)
 {
     static const QRegularExpression bundle(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,

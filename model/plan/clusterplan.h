@@ -174,7 +174,7 @@ struct ClusterSettings {
 };
 
 struct SparkPlan {
-    QString master; ///< "spark://host:port" of an external one; empty: the analyzers' own
+    QString master; ///< isExternalSpark(); empty: the analyzers' own
     int masterCount = 1;
     QString symbolicLink; ///< empty: none
     QJsonObject unknown;
@@ -256,6 +256,9 @@ bool isStandalone(const ClusterPlan &plan);
 /// The event processor of the first two receivers, never more, runs in HA mode (facts: event
 /// processing, two receivers).
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
+
+/// Whether a value of carbon.spark.master names a cluster elsewhere (facts: spark, master setting).
+bool isExternalSpark(const QString &master);
 
 /// Whether a jar of that path or name is SVNKit as one OSGi bundle, not a plain jar of the public
 /// one.

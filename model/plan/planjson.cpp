@@ -326,17 +326,18 @@ void checkForms(PlanReader &reader, const JsonNode &tree)
     struct Form {
         QLatin1StringView part;
         QLatin1StringView key;
-        QLatin1StringView begin;
+        bool (*fits)(const QString &value);
         QLatin1StringView example;
     };
+    constexpr auto isPath = [](const QString &value) { return value.startsWith(u'/'); };
     constexpr std::array kForms{
-        Form{"spark"_L1, "master"_L1, "spark://"_L1, "spark://host:port"_L1},
-        Form{"registry"_L1, "configPath"_L1, "/"_L1, "/_system/config"_L1},
-        Form{"eventStore"_L1, "znodeParent"_L1, "/"_L1, "/hbase"_L1}};
+        Form{"spark"_L1, "master"_L1, isExternalSpark, "spark://host:port"_L1},
+        Form{"registry"_L1, "configPath"_L1, isPath, "/_system/config"_L1},
+        Form{"eventStore"_L1, "znodeParent"_L1, isPath, "/hbase"_L1}};
     for (const Form &form : kForms) {
         const JsonMember *part = tree.member(QString(form.part));
         const JsonMember *value = part == nullptr ? nullptr : part->value.member(QString(form.key));
-        if (value != nullptr && !value->value.text.startsWith(form.begin))
+        if (value != nullptr && !form.fits(value->value.text))
             reader.refuse(below(form.part, form.key), value->value.line,
                           Text::tr("\"%1\" is not valid; use %2")
                               .arg(value->value.text, u'"' + form.example + u'"'));

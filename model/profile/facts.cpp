@@ -67,6 +67,8 @@ void addHomeFacts(Facts &facts, const HomeNames &names, int taskServers)
         {u"tasks.isTooHigh"_s, names.taskServerCount < 0 || names.taskServerCount > taskServers},
         {u"node.hasAddressOfStart"_s, names.hasAddressOfStart},
         {u"node.isPresenter"_s, names.isPresenter},
+        {u"node.usesStorm"_s, names.usesStorm},
+        {u"node.hasOffsetOption"_s, names.hasOffsetOption},
         {u"node.isInHa"_s, names.isInHa},
         {u"vault.isEncrypted"_s, names.isVaultEncrypted},
         {u"eventsWo.isOpen"_s, !names.settledStores.contains(u"EVENT_STORE_WO"_s)},

@@ -279,6 +279,28 @@ const QList<Shape> &shapes()
                            u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
                            u"carbon.spark.master spark://spark.example:7077"_s);
          }},
+        {"Spark on YARN",
+         [](Homes &homes, const QString &conf) {
+             homes.editAll(conf + u"analytics/spark/spark-defaults.conf"_s,
+                           u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
+                           u"carbon.spark.master yarn-client"_s);
+         }},
+        {"execution plans on Storm",
+         [](Homes &homes, const QString &conf) {
+             const QString modes = conf + u"event-processor.xml"_s;
+             homes.editAll(modes, u"(name=\"HA\" enable=\")true"_s, u"\\1false"_s);
+             homes.editAll(modes, u"(name=\"Distributed\" enable=\")false"_s, u"\\1true"_s);
+         }},
+        {"a range of members",
+         [](Homes &homes, const QString &conf) {
+             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>172\\.18\\.1\\.21[78]"_s,
+                           u"<hostName>172.18.1.200-220"_s);
+         }},
+        {"members from the environment",
+         [](Homes &homes, const QString &conf) {
+             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>172\\.18\\.1\\.21([78])"_s,
+                           u"<hostName>${MEMBER_\\1}"_s);
+         }},
         {"load balancer's name on both nodes",
          [](Homes &homes, const QString &conf) {
              homes.editAll(conf + u"carbon.xml"_s, u"<HostName>[^<]*"_s,
@@ -436,9 +458,7 @@ private slots:
         homes.edit(
             node, file, u"<mode name=\"HA\" enable=\"false\">"_s,
             u"<mode name=\"HA\" enable=\"true\"><nodeType><worker enable=\"false\"/></nodeType>"_s);
-        const Result<NodeChanges> changes =
-            computeChanges(*homes.opened.profile, homes.plan, homes.plan.nodes[node],
-                           test::kHomeSecrets, *homes.edited[node]);
+        const Result<NodeChanges> changes = homes.changes(node);
         QVERIFY_OK(changes);
         QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
     }
@@ -466,15 +486,23 @@ private slots:
         QCOMPARE(first.where, u"nodes/1/portOffset"_s);
     }
 
+    void an_offset_in_the_launcher_is_read_and_changed_there()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        const QString launcher = homes.opened.profile->launcher;
+        homes.editAll(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
+        homes.plan = importHomes(homes.opened)->plan;
+        QCOMPARE(std::exchange(homes.plan.nodes[0].portOffset, 5), 2);
+        const QList<FileChange> files = homes.changes(0)->files;
+        QCOMPARE(files.size(), 1);
+        QVERIFY(files.first().after.contains("-DportOffset=5 "));
+    }
+
     void a_datasource_that_stays_on_the_old_server_is_named()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         addSource(homes, u"repository/conf/"_s, u"reports"_s, u"REPORTS"_s);
-        const auto notes = [&homes] {
-            return computeChanges(*homes.opened.profile, homes.plan, homes.plan.nodes[0],
-                                  test::kHomeSecrets, *homes.edited[0])
-                ->notes.filter(u"REPORTS"_s);
-        };
+        const auto notes = [&homes] { return homes.changes(0)->notes.filter(u"REPORTS"_s); };
         QCOMPARE(notes().size(), 0);
         homes.plan.connection().host = u"192.0.2.60"_s;
         QCOMPARE(notes().size(), 1);
@@ -486,9 +514,7 @@ private slots:
         homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
                                       "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
         homes.plan.cluster.secureVault = true;
-        const Result<NodeChanges> changes =
-            computeChanges(*homes.opened.profile, homes.plan, homes.plan.nodes[0],
-                           test::kHomeSecrets, *homes.edited[0]);
+        const Result<NodeChanges> changes = homes.changes(0);
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QVERIFY2(!file.path.contains("cipher"_L1) && !file.after.contains("secretAlias=\"Data"),

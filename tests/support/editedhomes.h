@@ -94,6 +94,12 @@ struct Homes {
         }
     }
 
+    /// What the plan makes of a home as it is now.
+    Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kHomeSecrets) const
+    {
+        return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
+    }
+
     /// The files that configure a node. They are computed once for all tests.
     QMap<QString, QByteArray> configured(const NodePlan &node) const
     {

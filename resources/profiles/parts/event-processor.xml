@@ -1,7 +1,7 @@
 <!-- The first enabled mode wins. HA runs on two receivers and nowhere else; every other node stays in single mode, or a presenter
-     (facts: event processing, modes). -->
+     (facts: event processing, modes). A cluster that runs its plans on Storm stays as it is. -->
 <part>
-    <file path="${product.configuration}/event-processor.xml" kind="xml">
+    <file path="${product.configuration}/event-processor.xml" kind="xml" when="!node.usesStorm">
         <set id="ha.modeOff" at="/eventProcessorConfiguration/mode[@name='${item.name}']/@enable" value="false"
              for-each="eventProcessor.modesBeforeHa" when="node.isHaWorker" why="The first enabled mode wins, and HA comes later"/>
         <set id="ha.on" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="true" when="node.isHaWorker"

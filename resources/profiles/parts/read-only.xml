@@ -3,6 +3,8 @@
 <part>
     <read id="membership.scheme" file="axis2/axis2.xml" at="/axisconfig/clustering/parameter[@name='membershipScheme']"
           default="wka" what="the membership scheme"/>
+    <read id="storm.enabled" file="event-processor.xml" at="/eventProcessorConfiguration/mode[@name='Distributed']/@enable"
+          default="false" what="the use of Storm"/>
     <read id="metrics.dataSource" file="metrics.xml" at="/Metrics/Reporting/JDBC/DataSourceName" default="jdbc/WSO2MetricsDB"/>
     <read id="store.processed.dataSource" file="analytics/analytics-config.xml"
           at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='datasource']"/>

@@ -3,7 +3,7 @@
      edited; a second one further down would be ignored (facts: files, repeated elements). -->
 <part>
     <file path="${product.configuration}/carbon.xml" kind="xml">
-        <uncomment id="server.offset" at="/Server/Ports/Offset" value="${node.portOffset}" default="0"
+        <uncomment id="server.offset" at="/Server/Ports/Offset" value="${node.portOffset}" default="0" when="!node.hasOffsetOption"
              why="Port offset, for several nodes on one host" stock="${node.portOffset}"/>
         <uncomment id="sync.enabled" at="/Server/DeploymentSynchronizer/Enabled" value="${sync.enabled}" default="false"
              why="Turns the deployment synchronizer on or off" stock="false"/>
@@ -26,5 +26,9 @@
                    why="Host name for users and clients" stock=""/>
         <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
                    after="/Server/HostName" why="Host name of the management console" stock=""/>
+    </file>
+    <!-- It overrides carbon.xml (facts: ports, port offset). -->
+    <file path="${product.launcher}" kind="shell" when="node.hasOffsetOption" optional="true">
+        <java-option id="launcher.offset" at="-DportOffset" value="${node.portOffset}" why="Port offset, for several nodes on one host"/>
     </file>
 </part>
