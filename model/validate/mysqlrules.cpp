@@ -117,6 +117,24 @@ void hostInvalid(const Server &at)
            Text::tr("Enter a host name or an IP address, without a port."), fix);
 }
 
+void hostUnused(const Server &at)
+{
+    const ClusterPlan &plan = at.input.plan;
+    if (at.connection.url.isEmpty() && needsHost(at))
+        return;
+    const QString host = at.connection.host.section(u',', 0, 0).section(u':', 0, 0).trimmed();
+    QStringList urls;
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        if (shared.counts(plan) &&
+            &plan.connectionOf(plan.databases.*shared.member) == &at.connection)
+            urls.append(jdbcUrl(plan, plan.databases.*shared.member));
+    }
+    if (!urls.isEmpty() && urls.filter(host).isEmpty())
+        at.add("host"_L1, Text::tr("The host %1 is not used").arg(host),
+               Text::tr("The databases have JDBC URLs of their own."),
+               byHand(Text::tr("Change the host in those URLs")));
+}
+
 /// Only the URLs of MySQL and PostgreSQL take a list (facts: databases, several hosts).
 void hostsDropped(const Server &at)
 {
@@ -397,6 +415,8 @@ constexpr std::array kMySqlRules{
     Rule{"mysql.host.missing", Severity::Error, eachConnection<hostMissing>, "databases, jdbc url"},
     Rule{"mysql.host.invalid", Severity::Error, eachConnection<hostInvalid>, "databases, jdbc url"},
     Rule{"mysql.host.loopback", Severity::Error, eachConnection<hostLoopback>,
+         "databases, jdbc url"},
+    Rule{"database.host.unused", Severity::Warning, eachConnection<hostUnused>,
          "databases, jdbc url"},
     Rule{"database.host.several", Severity::Error, eachConnection<hostsDropped>,
          "databases, several hosts"},

@@ -317,6 +317,9 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         [](ClusterPlan &p) { p.connection().host.clear(); });
     row("error mysql.host.invalid connections/main/host",
         [](ClusterPlan &p) { p.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
+    row("warning database.host.unused connections/main/host", [](ClusterPlan &p) {
+        p.connection().url = u"jdbc:mysql:loadbalance://db1,db2/{database}"_s;
+    });
     row("error mysql.host.loopback connections/main/host",
         [](ClusterPlan &p) { p.connection().host = u"localhost"_s; });
     row("error mysql.port.range connections/main/port",
