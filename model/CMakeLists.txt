@@ -67,6 +67,7 @@ set(sources
     change/cipheraliases.cpp
     change/computechanges.cpp
     change/fileediting.cpp
+    change/leftbehind.cpp
     change/linediff.cpp
     change/peerfiles.cpp
     apply/applyhomes.cpp

@@ -7890,6 +7890,38 @@
         <source>not in the cluster</source>
         <translation>خارج العنقود</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>يتشارك %1 و%2 مصدر البيانات %3؛ أعطِ كليهما قاعدة البيانات نفسها والمستخدم نفسه</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>لا يتغير مخزن المستخدمين في %1؛ أدخل العنوان الجديد أو كلمة المرور الجديدة هناك أيضًا</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>تبقى كلمة مرور %1 في %2؛ عيّن كلمة المرور الجديدة هناك</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>ما زال %1 يحتوي على العنوان القديم %2؛ غيّره هناك إن كان يعني هذه العقدة</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>لا يُنسخ مخزن المفاتيح %1؛ انسخه من %2</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>المضيف %1 غير مستخدم</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>لقواعد البيانات عناوين JDBC URL خاصة بها.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>غيّر المضيف في تلك العناوين</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12681,6 +12713,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the user store</source>
         <translation>مخزن المستخدمين</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>استخدام Storm</translation>
     </message>
 </context>
 </TS>

@@ -7822,6 +7822,38 @@
         <source>not in the cluster</source>
         <translation>nicht im Cluster</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 und %2 teilen sich die Datenquelle %3; geben Sie beiden dieselbe Datenbank und denselben Benutzer</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>Die Benutzerverwaltung in %1 wird nicht geändert; tragen Sie eine neue Adresse oder ein neues Passwort auch dort ein</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>Das Passwort von %1 bleibt in %2; setzen Sie ein neues dort</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 enthält noch die alte Adresse %2; ändern Sie sie dort, wenn sie diesen Knoten meint</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>Der Keystore %1 wird nicht kopiert; kopieren Sie ihn von %2</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>Der Host %1 wird nicht verwendet</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>Die Datenbanken haben eigene JDBC-URLs.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>Ändern Sie den Host in diesen URLs</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12317,6 +12349,10 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     <message>
         <source>the user store</source>
         <translation>die Benutzerverwaltung</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>die Verwendung von Storm</translation>
     </message>
 </context>
 </TS>

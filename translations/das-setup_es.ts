@@ -7822,6 +7822,38 @@
         <source>not in the cluster</source>
         <translation>fuera del clúster</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 y %2 comparten la fuente de datos %3; dé a ambos la misma base de datos y el mismo usuario</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>El almacén de usuarios de %1 no se cambia; escriba también allí la nueva dirección o contraseña</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>La contraseña de %1 sigue en %2; defina allí una nueva</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 aún contiene la dirección anterior %2; cámbiela allí si se refiere a este nodo</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>El almacén de claves %1 no se copia; cópielo de %2</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>El host %1 no se usa</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>Las bases de datos tienen sus propias URL JDBC.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>Cambie el host en esas URL</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12317,6 +12349,10 @@ Suelte el registro en la fila de su nodo.</translation>
     <message>
         <source>the user store</source>
         <translation>el almacén de usuarios</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>el uso de Storm</translation>
     </message>
 </context>
 </TS>

@@ -7340,7 +7340,7 @@
     </message>
     <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
-        <translation>Démarrez les autres nœuds de ce rôle. S&apos;ils tournent déjà, redémarrez celui-ci</translation>
+        <translation>Démarrez les autres nœuds de ce rôle. S’ils tournent déjà, redémarrez celui-ci</translation>
     </message>
     <message>
         <source>today %1</source>
@@ -7821,6 +7821,38 @@
     <message>
         <source>not in the cluster</source>
         <translation>hors du cluster</translation>
+    </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 et %2 partagent la source de données %3 ; donnez-leur la même base et le même utilisateur</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>Le magasin d’utilisateurs de %1 n’est pas modifié ; saisissez-y aussi la nouvelle adresse ou le nouveau mot de passe</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>Le mot de passe de %1 reste dans %2 ; définissez-y le nouveau</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 contient encore l’ancienne adresse %2 ; modifiez-la si elle désigne ce nœud</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>Le magasin de clés %1 n’est pas copié ; copiez-le depuis %2</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>L’hôte %1 n’est pas utilisé</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>Les bases de données ont leurs propres URL JDBC.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>Modifiez l’hôte dans ces URL</translation>
     </message>
 </context>
 <context>
@@ -12317,6 +12349,10 @@ Déposez le journal sur la ligne de son nœud.</translation>
     <message>
         <source>the user store</source>
         <translation>le magasin d’utilisateurs</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>l’utilisation de Storm</translation>
     </message>
 </context>
 </TS>

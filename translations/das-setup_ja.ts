@@ -7805,6 +7805,38 @@
         <source>not in the cluster</source>
         <translation>クラスター外</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 と %2 はデータソース %3 を共有しています。両方に同じデータベースとユーザーを指定してください</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>%1 のユーザーストアは変更されません。新しいアドレスやパスワードをそこにも入力してください</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>%1 のパスワードは %2 のままです。新しいパスワードはそこで設定してください</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 には古いアドレス %2 が残っています。このノードを指している場合は変更してください</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>キーストア %1 はコピーされません。%2 からコピーしてください</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>ホスト %1 は使用されません</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>データベースには独自の JDBC URL があります。</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>それらの URL のホストを変更してください</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12226,6 +12258,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the user store</source>
         <translation>ユーザーストア</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>Storm の使用</translation>
     </message>
 </context>
 </TS>

@@ -7822,6 +7822,38 @@
         <source>not in the cluster</source>
         <translation>fora do cluster</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 e %2 compartilham a fonte de dados %3; dê a ambos o mesmo banco de dados e usuário</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>O armazenamento de usuários em %1 não é alterado; informe o novo endereço ou senha lá também</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>A senha de %1 continua em %2; defina uma nova lá</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 ainda contém o endereço antigo %2; altere-o lá se ele se referir a este nó</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>A keystore %1 não é copiada; copie-a de %2</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>O host %1 não é usado</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>Os bancos de dados têm suas próprias URLs JDBC.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>Altere o host nessas URLs</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12317,6 +12349,10 @@ Solte o log na linha do seu nó.</translation>
     <message>
         <source>the user store</source>
         <translation>o armazenamento de usuários</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>o uso do Storm</translation>
     </message>
 </context>
 </TS>

@@ -7822,6 +7822,38 @@
         <source>not in the cluster</source>
         <translation>පොකුරේ නැත</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 සහ %2 දත්ත මූලාශ්‍රය %3 බෙදා ගනී; දෙකටම එකම දත්ත සමුදාය සහ පරිශීලකයා දෙන්න</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>%1 හි පරිශීලක ගබඩාව වෙනස් නොවේ; නව ලිපිනය හෝ මුරපදය එහිද ඇතුළත් කරන්න</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>%1 හි මුරපදය %2 හි පවතී; අලුත් එකක් එහි සකසන්න</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 හි තවමත් පැරණි ලිපිනය %2 ඇත; එය මෙම නෝඩය නම් එහි වෙනස් කරන්න</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>යතුරු ගබඩාව %1 පිටපත් නොවේ; එය %2 වෙතින් පිටපත් කරන්න</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>%1 ධාරකය භාවිත නොවේ</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>දත්ත සමුදායවලට ඒවායේම JDBC URL ඇත.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>එම URL වල ධාරකය වෙනස් කරන්න</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12317,6 +12349,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the user store</source>
         <translation>පරිශීලක ගබඩාව</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>Storm භාවිතය</translation>
     </message>
 </context>
 </TS>

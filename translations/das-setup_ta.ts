@@ -7822,6 +7822,38 @@
         <source>not in the cluster</source>
         <translation>கிளஸ்டரில் இல்லை</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1, %2 இரண்டும் தரவு மூலம் %3-ஐப் பகிர்கின்றன; இரண்டுக்கும் ஒரே தரவுத்தளத்தையும் பயனரையும் தரவும்</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>%1-இல் உள்ள பயனர் சேமிப்பகம் மாற்றப்படவில்லை; புதிய முகவரி அல்லது கடவுச்சொல்லை அங்கும் உள்ளிடவும்</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>%1-இன் கடவுச்சொல் %2-இல் இருக்கும்; புதியதை அங்கே அமைக்கவும்</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1-இல் பழைய முகவரி %2 இன்னும் உள்ளது; அது இந்தக் கணுவைக் குறித்தால் அங்கே மாற்றவும்</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>கீஸ்டோர் %1 நகலெடுக்கப்படவில்லை; அதை %2-இலிருந்து நகலெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>ஹோஸ்ட் %1 பயன்படுத்தப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>தரவுத்தளங்களுக்குச் சொந்த JDBC URL-கள் உள்ளன.</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>அந்த URL-களில் ஹோஸ்டை மாற்றவும்</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12317,6 +12349,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the user store</source>
         <translation>பயனர் சேமிப்பகம்</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>Storm பயன்பாடு</translation>
     </message>
 </context>
 </TS>

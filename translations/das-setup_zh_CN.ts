@@ -7805,6 +7805,38 @@
         <source>not in the cluster</source>
         <translation>不在集群中</translation>
     </message>
+    <message>
+        <source>%1 and %2 share the datasource %3; give both the same database and user</source>
+        <translation>%1 和 %2 共用数据源 %3；请为两者指定相同的数据库和用户</translation>
+    </message>
+    <message>
+        <source>The user store in %1 is not changed; enter a new address or password there too</source>
+        <translation>%1 中的用户存储不会更改；请同时在那里输入新的地址或密码</translation>
+    </message>
+    <message>
+        <source>The password of %1 stays in %2; set a new one there</source>
+        <translation>%1 的密码仍在 %2 中；请在那里设置新密码</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2; change it there if it means this node</source>
+        <translation>%1 仍包含旧地址 %2；如果它指的是此节点，请在那里更改</translation>
+    </message>
+    <message>
+        <source>The keystore %1 is not copied; copy it from %2</source>
+        <translation>密钥库 %1 不会被复制；请从 %2 复制</translation>
+    </message>
+    <message>
+        <source>The host %1 is not used</source>
+        <translation>主机 %1 未被使用</translation>
+    </message>
+    <message>
+        <source>The databases have JDBC URLs of their own.</source>
+        <translation>这些数据库有自己的 JDBC URL。</translation>
+    </message>
+    <message>
+        <source>Change the host in those URLs</source>
+        <translation>请更改这些 URL 中的主机</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -12226,6 +12258,10 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the user store</source>
         <translation>用户存储</translation>
+    </message>
+    <message>
+        <source>the use of Storm</source>
+        <translation>Storm 的使用</translation>
     </message>
 </context>
 </TS>

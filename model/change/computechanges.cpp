@@ -1,6 +1,7 @@
 #include "change/computechanges.h"
 
 #include "change/cipheraliases.h"
+#include "change/leftbehind.h"
 #include "change/peerfiles.h"
 #include "document/secretvalues.h"
 #include "home/home.h"
@@ -117,23 +118,17 @@ Result<> checkPassword(const QString &password, const QString &key)
     return {};
 }
 
-bool isSameServer(const QString &url, const QString &other)
-{
-    const std::optional<DatabaseUrl> left = readJdbcUrl(url);
-    const std::optional<DatabaseUrl> right = readJdbcUrl(other);
-    return left && right ? left->host == right->host && left->port == right->port
-                         : withoutUrlPassword(url) == withoutUrlPassword(other);
-}
-
-/// The password of an account stays where the pack signs in with it on that server already; else
-/// somebody has to give it.
+/// The password of an account stays where the pack signs in with it on that server already, and not
+/// by a URL that changes; else somebody has to give it.
 Result<> checkAccounts(const Facts &facts, const HomeNames &names)
 {
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        if (facts.flags.value(purpose + u".isPlanned"_s) &&
-            !facts.flags.value(purpose + u".hasPassword"_s) &&
+        const QString url = facts.texts.value(purpose + u".url"_s);
+        if (facts.hold(u"%1.isPlanned !%1.hasPassword"_s.arg(purpose)) &&
+            source.variable.isEmpty() &&
             (source.user != facts.texts.value(purpose + u".user"_s) ||
-             !isSameServer(source.url, facts.texts.value(purpose + u".url"_s))))
+             !isSameServer(source.url, url) ||
+             (url != source.url && readJdbcUrl(source.url).value_or(DatabaseUrl()).heldPassword)))
             return failAt(
                 passwordKey(databasePasswordName(purpose)),
                 {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
@@ -143,30 +138,25 @@ Result<> checkAccounts(const Facts &facts, const HomeNames &names)
     return {};
 }
 
-/// The datasources that no edit reaches: those of the plan in other files, where it says something
-/// else of them, and others with an account whose server or password changes.
-QList<SourceName> sourcesLeftBehind(const Facts &facts, const HomeNames &names,
-                                    const NodeChanges &changes)
+/// A home may use one datasource for two purposes.
+Result<> checkSharedSources(const Facts &facts, const HomeNames &names)
 {
-    const bool isNewPassword = std::ranges::any_of(changes.files, [](const FileChange &file) {
-        return file.path.endsWith("-datasources.xml"_L1) &&
-               std::ranges::any_of(file.changes, &Change::secret);
-    });
-    QMap<QString, SourceName> left;
+    QMap<QString, QString> purposes; // by datasource
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        const QString url = facts.texts.value(purpose + u".url"_s);
-        if (!source.file.isEmpty() && (isNewPassword || url != source.url ||
-                                       source.user != facts.texts.value(purpose + u".user"_s)))
-            left.insert(source.name, source);
-        if (!readJdbcUrl(source.url) || !facts.flags.value(purpose + u".isPlanned"_s) ||
-            (!isNewPassword && isSameServer(source.url, url)))
+        if (!facts.hold(purpose + u".isPlanned"_s))
             continue;
-        for (const SourceName &own : names.ownSources) {
-            if (own.user == source.user && isSameServer(own.url, source.url))
-                left.insert(own.name, own);
+        const QString other = purposes.value(source.name, purpose);
+        purposes.insert(source.name, purpose);
+        for (const QString &part : {u".url"_s, u".user"_s}) {
+            if (facts.texts.value(purpose + part) != facts.texts.value(other + part))
+                return failAt(
+                    u"databases/%1/name"_s.arg(purpose),
+                    {Text::tr(
+                         "%1 and %2 share the datasource %3; give both the same database and user")
+                         .arg(u"databases/"_s + other, u"databases/"_s + purpose, source.name)});
         }
     }
-    return left.values();
+    return {};
 }
 
 /// The password that these changes need, where the files' own would not do and nobody gave it.
@@ -251,7 +241,10 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
     }
     const Facts facts = m_facts->of(node);
-    if (const Result<> known = checkAccounts(facts, *m_names); !known)
+    if (const Result<> known = checkAccounts(facts, *m_names).and_then([&] {
+            return checkSharedSources(facts, *m_names);
+        });
+        !known)
         return tl::unexpected(known.error());
     const QList<StartFlag> flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
@@ -266,12 +259,7 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         if (const Result<> changed = changeFile(file, flags, changes); !changed)
             return tl::unexpected(changed.error());
     }
-    for (const SourceName &source : sourcesLeftBehind(facts, *m_names, changes))
-        changes.notes.append(
-            Text::tr(
-                "The datasource %1 in %2 is not changed; enter a new address or password there too")
-                .arg(source.name,
-                     m_pack.describe(m_profile.configuration + u"/datasources/"_s + source.file)));
+    changes.notes += leftBehind(m_profile, m_pack, facts, *m_names, changes);
     if (!m_copies) {
         Result<QList<FileChange>> copies = copiedFiles(m_profile, facts, m_pack);
         if (!copies)

@@ -2,6 +2,7 @@
 
 #include "change/computechanges.h"
 #include "document/secretvalues.h"
+#include "pack/packfiles.h"
 #include "pack/snapshot.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -15,6 +16,12 @@
 namespace das {
 
 namespace {
+
+/// Below the home, for a path below the folder of the analytics server.
+QString inServer(const ProductProfile &profile, const QString &path)
+{
+    return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
+}
 
 /// A pack with the files of a peer laid over it.
 class PeerView final : public PackSource {
@@ -85,20 +92,9 @@ bool isForOthers(const ProductProfile &profile, const QString &path)
            !path.contains("/patch0000/"_L1);
 }
 
-/// In these files an address of a node is its own; elsewhere it may be that of a service there.
 void giveOwnAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
                       const NodePlan &node)
 {
-    static const QStringList names{u"axis2.xml"_s,
-                                   u"carbon.xml"_s,
-                                   u"catalina-server.xml"_s,
-                                   u"data-bridge-config.xml"_s,
-                                   u"event-processor.xml"_s,
-                                   u"hazelcast.properties"_s,
-                                   u"jmx.xml"_s,
-                                   u"metrics.xml"_s,
-                                   u"spark-defaults.conf"_s,
-                                   u"wso2server.sh"_s};
     for (QString NodePlan::*address :
          {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
         const auto isOfAnother = [&](const NodePlan &other) {
@@ -107,13 +103,12 @@ void giveOwnAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &
         if ((peer.*address).isEmpty() || peer.*address == "localhost"_L1 ||
             (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, isOfAnother)))
             continue; // such as that of a load balancer
-        const QString word =
-            u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(peer.*address));
+        const QString word = addressPattern(peer.*address);
         const QString own = (node.*address).isEmpty() ? node.ip : node.*address;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            const QString name = path.section(u'/', -1);
-            const QString noMember = name == "axis2.xml"_L1 ? u"(?<!<hostName>)"_s : QString();
-            if (names.contains(name))
+            const QString noMember =
+                path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
+            if (holdsOwnAddress(path))
                 bytes = QString::fromLatin1(bytes)
                             .replace(QRegularExpression(noMember + word), own)
                             .toLatin1();
@@ -137,6 +132,19 @@ Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer
             files->files.remove(path);
     }
     return files;
+}
+
+/// The keystores that the peer uses, and has where a new node takes nothing from.
+QStringList keystoresElsewhere(const ProductProfile &profile, const Snapshot &peer)
+{
+    PackFiles files(peer, profile);
+    QStringList paths{files.value(u"keystore.location"_s).text,
+                      files.value(u"truststore.location"_s).text};
+    paths.removeIf([&profile](QString path) {
+        return path.isEmpty() ||
+               isForOthers(profile, path.replace(u"${carbon.home}/"_s, inServer(profile, {})));
+    });
+    return paths;
 }
 
 /// Adds a file of the peer to `changes`, as a change of the stock file.
@@ -167,14 +175,37 @@ Result<> takeOver(const QString &path, const QByteArray &bytes, const PackSource
 
 } // namespace
 
+bool holdsOwnAddress(const QString &path)
+{
+    static const QStringList names{u"axis2.xml"_s,
+                                   u"carbon.xml"_s,
+                                   u"catalina-server.xml"_s,
+                                   u"data-bridge-config.xml"_s,
+                                   u"event-processor.xml"_s,
+                                   u"hazelcast.properties"_s,
+                                   u"jmx.xml"_s,
+                                   u"metrics.xml"_s,
+                                   u"spark-defaults.conf"_s,
+                                   u"wso2server.sh"_s};
+    return names.contains(path.section(u'/', -1));
+}
+
+QString addressPattern(const QString &address)
+{
+    return u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(address));
+}
+
+QString userStoreFolder(const ProductProfile &profile)
+{
+    return inServer(profile, u"repository/deployment/server/userstores"_s);
+}
+
 QStringList peerPaths(const ProductProfile &profile)
 {
-    const QString folder = profile.analyticsFolder();
-    const QString server = folder.isEmpty() ? folder : folder + u'/';
     return {profile.configuration,
-            server + u"repository/resources/security"_s,
-            server + u"repository/deployment/server/userstores"_s,
-            server + u"bin/load-spark-env-vars.sh"_s,
+            inServer(profile, u"repository/resources/security"_s),
+            userStoreFolder(profile),
+            inServer(profile, u"bin/load-spark-env-vars.sh"_s),
             profile.driverFolder,
             profile.bundleFolder,
             QDir::cleanPath(profile.bundleFolder + u"/../patches"_s),
@@ -205,6 +236,9 @@ Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const Cluster
     if (peer->roles != node.roles)
         changes->notes.append(Text::tr("%1 is not copied, because %2 has other roles")
                                   .arg(profile.launcher, peer->id));
+    for (const QString &path : keystoresElsewhere(profile, *files))
+        changes->notes.append(
+            Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer->id));
     if (!files->hasSecrets)
         changes->objection =
             Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "

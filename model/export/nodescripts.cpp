@@ -137,6 +137,7 @@ QStringList snapshotPaths(const ProductProfile &profile)
         QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
         profile.traits.nodeIdFiles;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
+    paths.append(userStoreFolder(profile) + u"/*.xml"_s);
     for (const EditTemplate &place : profile.places)
         paths.append(place.path);
     return paths;

@@ -19,6 +19,7 @@ bool isPlain(const QString &name)
 
 void readSources(PackFiles &files, Home &home)
 {
+    static const QRegularExpression variable(uR"(\A\$\{[\w.:-]+\}\z)"_s);
     for (const QString &file : files.dataSourceFiles()) {
         for (const PackElement &element :
              files.xml(file).all(u"/datasources-configuration/datasources/datasource"_s)) {
@@ -27,9 +28,11 @@ void readSources(PackFiles &files, Home &home)
             };
             const HomeValue url = value(u"url");
             const HomeValue user = value(u"username");
+            const HomeValue password = value(u"password");
             home.sources.append(
                 {{element.value(u"/name"_s).text, element.value(u"/jndiConfig/name"_s).text,
-                  url.text, file.section(u'/', -1), user.text, value(u"password").alias},
+                  url.text, file.section(u'/', -1), user.text, password.alias,
+                  variable.match(password.text).captured()},
                  element.value(u"/definition/@type"_s).text.trimmed(),
                  element.place(),
                  url,
@@ -126,9 +129,10 @@ void readMembers(PackFiles &files, Home &home)
         home.names.members.insert(endpoint);
     }
     home.names.findsMembers = home.isClustered || home.hasOwnMembership;
+    home.names.address = files.value(u"clustering.host"_s).text;
     // Until a container starts, a loopback one stands there (facts: clustering, members).
-    home.names.hasAddressOfStart = home.isClustered && home.hasOwnMembership &&
-                                   files.value(u"clustering.host"_s).text == "127.0.0.1"_L1;
+    home.names.hasAddressOfStart =
+        home.isClustered && home.hasOwnMembership && home.names.address == "127.0.0.1"_L1;
 }
 
 void readModes(PackFiles &files, Home &home)

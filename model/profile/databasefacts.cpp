@@ -43,13 +43,14 @@ QString vaultFlagOf(TableSource tables)
     return tables == TableSource::SparkScripts ? u"vault.coversStatistics"_s : u"vault.isOn"_s;
 }
 
-/// The URL as the home has it, where that means the same. Only the account's password is taken out:
-/// without that of a keystore the driver could not read it.
-QString urlFor(const Opened &opened, const SourceName &source)
+/// The URL as the home has it, where that means the same. Only the account's password is taken out,
+/// for a new one: without that of a keystore the driver could not read it.
+QString urlFor(const Opened &opened, const SourceName &source, bool hasPassword = true)
 {
     const std::optional<DatabaseUrl> present = readJdbcUrl(source.url);
-    const bool isSame = present ? !present->heldPassword && isSameUrl(source.url, opened.url)
-                                : withoutUrlPassword(source.url) == opened.url;
+    const bool isSame =
+        present ? !(present->heldPassword && hasPassword) && isSameUrl(source.url, opened.url)
+                : withoutUrlPassword(source.url) == opened.url;
     return isSame ? source.url : withKeystorePasswords(opened.url, source.url);
 }
 
@@ -75,11 +76,14 @@ std::optional<QString> passwordFor(const Opened &opened, const ClusterPlan &plan
 /// A vault that is encrypted already gets no more passwords: they would stay plain text there, and
 /// the next start would fail (facts: vault, ciphertool.sh).
 void addPassword(Facts &facts, const Opened &opened, const SourceName &source,
-                 const std::optional<QString> &password)
+                 std::optional<QString> password)
 {
+    facts.flags[opened.key + u".keepsVariable"_s] = password && !source.variable.isEmpty();
+    if (!source.variable.isEmpty()) // the product fills it in (facts: files, values)
+        password.reset();
     const bool hasAlias = !source.alias.isEmpty();
-    const bool getsAlias =
-        !hasAlias && facts.hold(vaultFlagOf(opened.tables) + u" !vault.isEncrypted"_s);
+    const bool getsAlias = !hasAlias && source.variable.isEmpty() &&
+                           facts.hold(vaultFlagOf(opened.tables) + u" !vault.isEncrypted"_s);
     const bool isInVault = getsAlias || (hasAlias && facts.hold(u"vault.isOn"_s));
     facts.texts[opened.key + u".alias"_s] =
         hasAlias ? source.alias : u"Datasources.%1.Configuration.Password"_s.arg(source.name);
@@ -94,7 +98,7 @@ void addSource(Facts &facts, const Opened &opened, const SourceName &source,
                const DatabaseConnection &connection)
 {
     const QString key = opened.key + u'.';
-    const QString url = urlFor(opened, source);
+    const QString url = urlFor(opened, source, facts.hold(key + u"hasPassword"_s));
     // Beside an account in the URL another may stand that the driver does not look at.
     const bool isSettled = !source.user.isEmpty() && url == source.url &&
                            accountOf(source.url, source.user) == opened.user;
@@ -140,8 +144,8 @@ void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &nod
 {
     for (const Opened &opened : openedBy(plan, node)) {
         const SourceName source = names.sources.value(opened.key);
-        addSource(facts, opened, source, plan.connectionOf(opened.database));
         addPassword(facts, opened, source, passwordFor(opened, plan, secrets, source));
+        addSource(facts, opened, source, plan.connectionOf(opened.database));
     }
     addInstance(facts, u"registry"_s, names.registry);
     addInstance(facts, u"configRegistry"_s, names.configRegistry);

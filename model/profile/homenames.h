@@ -8,12 +8,13 @@ namespace das {
 
 /// A datasource of a home.
 struct SourceName {
-    QString name;       ///< what analytics-config.xml calls it by
-    QString jndiName;   ///< what registry.xml, user-mgt.xml and metrics.xml call it by
-    QString url = {};   ///< as it stands there; empty in a stock pack
-    QString file = {};  ///< its name; in HomeNames::sources only where no edit reaches it
-    QString user = {};  ///< who opens it there
-    QString alias = {}; ///< of its password in Secure Vault
+    QString name;          ///< what analytics-config.xml calls it by
+    QString jndiName;      ///< what registry.xml, user-mgt.xml and metrics.xml call it by
+    QString url = {};      ///< as it stands there; empty in a stock pack
+    QString file = {};     ///< its name; in HomeNames::sources only where no edit reaches it
+    QString user = {};     ///< who opens it there
+    QString alias = {};    ///< of its password in Secure Vault
+    QString variable = {}; ///< "${name}", where that stands for its password
 };
 
 /// A remote instance of registry.xml.
@@ -34,6 +35,7 @@ struct HomeNames {
     InstanceName configRegistry;   ///< behind /_system/config, where that is another database
     QString configMountInstance;   ///< what mounts /_system/config from the same database
     QSet<QString> settledStores;   ///< record stores beside EVENT_STORE that lie where all see them
+    QString address;               ///< that it announces
     QSet<QString> members;         ///< well-known members, "host:port"
     QStringList modesBeforeHa;     ///< of the event processor, enabled and in front of HA
     bool findsMembers = false;     ///< clustering is on, or it has a way of its own

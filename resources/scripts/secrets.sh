@@ -7,6 +7,8 @@ function mark(value,    lines, count, i, out) {
         return value # of every pack: `check` warns of them
     if (value == "password" && has_aliases)
         return value # it stands in for one in Secure Vault
+    if (value ~ /^[$][{][A-Za-z0-9_.]+[}]$/)
+        return value # the product fills it in
     count = split(value, lines, "\n")
     for (i = 1; i <= count; i++) {
         if (match(lines[i], /[^ \t\r](.*[^ \t\r])?/)) {

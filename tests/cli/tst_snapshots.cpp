@@ -476,6 +476,19 @@ private slots:
         }
     }
 
+    void a_keystore_that_a_new_node_does_not_get_is_named()
+    {
+        setUpByHand();
+        addNodeLike(u"indexer1"_s);
+        const QString file = home(u"indexer1"_s) + kConf + u"carbon.xml"_s;
+        put(file, readFile(file).value().replace(
+                      "<Ports>", "<Security><KeyStore><Location>${carbon.home}/ssl/own.jks</"
+                                 "Location></KeyStore></Security><Ports>"));
+        save();
+        const CliRun run = runVerb({u"apply"_s, planFile()});
+        QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
+    }
+
     void a_peer_s_snapshot_brings_no_other_files_and_serves_the_peer_too()
     {
         setUpByHand();

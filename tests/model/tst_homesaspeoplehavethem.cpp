@@ -450,19 +450,6 @@ private slots:
             imported->issues.first().fix.label.contains("Also in analytics-datasources.xml"_L1));
     }
 
-    void a_presenter_stays_in_ha_mode()
-    {
-        Homes homes(samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
-        const QString file = u"repository/conf/event-processor.xml"_s;
-        const qsizetype node = homes.plan.nodes.size() - 1;
-        homes.edit(
-            node, file, u"<mode name=\"HA\" enable=\"false\">"_s,
-            u"<mode name=\"HA\" enable=\"true\"><nodeType><worker enable=\"false\"/></nodeType>"_s);
-        const Result<NodeChanges> changes = homes.changes(node);
-        QVERIFY_OK(changes);
-        QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
-    }
-
     void another_number_of_shards_is_an_error()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
@@ -484,42 +471,6 @@ private slots:
                 .first();
         QCOMPARE(first.severity, Severity::Error);
         QCOMPARE(first.where, u"nodes/1/portOffset"_s);
-    }
-
-    void an_offset_in_the_launcher_is_read_and_changed_there()
-    {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-        const QString launcher = homes.opened.profile->launcher;
-        homes.editAll(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
-        homes.plan = importHomes(homes.opened)->plan;
-        QCOMPARE(std::exchange(homes.plan.nodes[0].portOffset, 5), 2);
-        const QList<FileChange> files = homes.changes(0)->files;
-        QCOMPARE(files.size(), 1);
-        QVERIFY(files.first().after.contains("-DportOffset=5 "));
-    }
-
-    void a_datasource_that_stays_on_the_old_server_is_named()
-    {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-        addSource(homes, u"repository/conf/"_s, u"reports"_s, u"REPORTS"_s);
-        const auto notes = [&homes] { return homes.changes(0)->notes.filter(u"REPORTS"_s); };
-        QCOMPARE(notes().size(), 0);
-        homes.plan.connection().host = u"192.0.2.60"_s;
-        QCOMPARE(notes().size(), 1);
-    }
-
-    void an_encrypted_vault_gets_no_plain_password_and_that_is_said()
-    {
-        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
-        homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
-                                      "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
-        homes.plan.cluster.secureVault = true;
-        const Result<NodeChanges> changes = homes.changes(0);
-        QVERIFY_OK(changes);
-        for (const FileChange &file : changes->files)
-            QVERIFY2(!file.path.contains("cipher"_L1) && !file.after.contains("secretAlias=\"Data"),
-                     qPrintable(file.path));
-        QCOMPARE(changes->notes.filter(u"metrics-datasources.xml: password"_s).size(), 1);
     }
 
     void renamed_server_is_recognised()

@@ -1,0 +1,130 @@
+#include "change/leftbehind.h"
+
+#include "change/peerfiles.h"
+#include "support/text.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace das {
+
+namespace {
+
+/// The datasources whose server or password the plan changes.
+QList<SourceName> changedSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
+{
+    QList<SourceName> changed;
+    for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
+        if (readJdbcUrl(source.url) && facts.hold(purpose + u".isPlanned"_s) &&
+            (isNewPassword || !isSameServer(source.url, facts.texts.value(purpose + u".url"_s))))
+            changed.append(source);
+    }
+    return changed;
+}
+
+/// Those of the plan in other files, where it says something else of them, and others with an
+/// account whose server or password changes.
+QList<SourceName> sourcesLeft(const Facts &facts, const HomeNames &names, bool isNewPassword)
+{
+    QMap<QString, SourceName> left;
+    for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
+        if (!source.file.isEmpty() &&
+            (isNewPassword || source.url != facts.texts.value(purpose + u".url"_s) ||
+             source.user != facts.texts.value(purpose + u".user"_s)))
+            left.insert(source.name, source);
+    }
+    for (const SourceName &source : changedSources(facts, names, isNewPassword)) {
+        for (const SourceName &own : names.ownSources) {
+            if (own.user == source.user && isSameServer(own.url, source.url))
+                left.insert(own.name, own);
+        }
+    }
+    return left.values();
+}
+
+/// Those of `paths` that have `address` once the changes are made.
+QStringList filesWith(const QString &address, QStringList paths, const PackSource &pack,
+                      const NodeChanges &changes)
+{
+    const QRegularExpression word(addressPattern(address));
+    paths.removeDuplicates();
+    paths.removeIf([&](const QString &path) {
+        const auto changed = std::ranges::find(changes.files, path, &FileChange::path);
+        const QByteArray bytes =
+            changed != changes.files.end()
+                ? changed->after
+                : pack.read(path).value_or(std::nullopt).value_or(PackFile()).bytes;
+        return !QString::fromLatin1(bytes).contains(word);
+    });
+    return paths;
+}
+
+/// A user store may have an address and a password of its own in place of a datasource.
+QStringList userStoresOn(const QList<SourceName> &sources, const ProductProfile &profile,
+                         const PackSource &pack, const NodeChanges &changes)
+{
+    if (sources.isEmpty())
+        return {};
+    QStringList stores{profile.configuration + u"/user-mgt.xml"_s};
+    for (const QString &name : pack.fileNames(userStoreFolder(profile)))
+        stores.append(userStoreFolder(profile) + u'/' + name);
+    QStringList found;
+    for (const SourceName &source : sources)
+        found += filesWith(u"//"_s + readJdbcUrl(source.url)->host.section(u',', 0, 0), stores,
+                           pack, changes);
+    found.removeDuplicates();
+    return found;
+}
+
+} // namespace
+
+bool isSameServer(const QString &url, const QString &other)
+{
+    const std::optional<DatabaseUrl> left = readJdbcUrl(url);
+    const std::optional<DatabaseUrl> right = readJdbcUrl(other);
+    return left && right ? left->host == right->host && left->port == right->port
+                         : withoutUrlPassword(url) == withoutUrlPassword(other);
+}
+
+QStringList leftBehind(const ProductProfile &profile, const PackSource &pack, const Facts &facts,
+                       const HomeNames &names, const NodeChanges &changes)
+{
+    const bool isNewPassword = std::ranges::any_of(changes.files, [](const FileChange &file) {
+        return file.path.endsWith("-datasources.xml"_L1) &&
+               std::ranges::any_of(file.changes, &Change::secret);
+    });
+    QStringList notes;
+    for (const SourceName &source : sourcesLeft(facts, names, isNewPassword))
+        notes.append(
+            Text::tr(
+                "The datasource %1 in %2 is not changed; enter a new address or password there too")
+                .arg(source.name,
+                     pack.describe(profile.configuration + u"/datasources/"_s + source.file)));
+    for (const QString &path :
+         userStoresOn(changedSources(facts, names, isNewPassword), profile, pack, changes))
+        notes.append(
+            Text::tr(
+                "The user store in %1 is not changed; enter a new address or password there too")
+                .arg(pack.describe(path)));
+    for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
+        if (facts.hold(purpose + u".keepsVariable"_s))
+            notes.append(Text::tr("The password of %1 stays in %2; set a new one there")
+                             .arg(source.name, source.variable));
+    }
+    if (!names.findsMembers || names.hasAddressOfStart || names.address == "127.0.0.1"_L1 ||
+        names.address.isEmpty() || names.address == facts.texts.value(u"node.ip"_s))
+        return notes;
+    QStringList paths;
+    for (const EditTemplate &place : profile.places) {
+        if (holdsOwnAddress(place.path))
+            paths.append(place.path);
+    }
+    for (const QString &path : filesWith(names.address, paths, pack, changes))
+        notes.append(
+            Text::tr("%1 still contains the old address %2; change it there if it means this node")
+                .arg(pack.describe(path), names.address));
+    return notes;
+}
+
+} // namespace das

@@ -1,0 +1,137 @@
+#include "plan/sampleplan.h"
+#include "support/editedhomes.h"
+#include "support/resultmacros.h"
+
+#include <QTest>
+
+#include <algorithm>
+
+namespace das {
+
+using test::Homes;
+
+namespace {
+
+const QString kMaster = u"repository/conf/datasources/master-datasources.xml"_s;
+const QString kMetrics = u"repository/conf/datasources/metrics-datasources.xml"_s;
+const QString kUsers = u"repository/conf/user-mgt.xml"_s;
+const QString kServer = u"jdbc:mysql://10.100.7.53:3306/reports"_s;
+
+Homes pair()
+{
+    return Homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+}
+
+} // namespace
+
+/// A change of the plan reaches what people have made of their homes, or they are told.
+class TestChangingHomes : public QObject {
+    Q_OBJECT
+
+private slots:
+    void a_presenter_stays_in_ha_mode()
+    {
+        Homes homes(samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
+        const QString file = u"repository/conf/event-processor.xml"_s;
+        const qsizetype node = homes.plan.nodes.size() - 1;
+        homes.edit(
+            node, file, u"<mode name=\"HA\" enable=\"false\">"_s,
+            u"<mode name=\"HA\" enable=\"true\"><nodeType><worker enable=\"false\"/></nodeType>"_s);
+        const Result<NodeChanges> changes = homes.changes(node);
+        QVERIFY_OK(changes);
+        QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
+    }
+
+    void an_offset_in_the_launcher_is_read_and_changed_there()
+    {
+        Homes homes = pair();
+        const QString launcher = homes.opened.profile->launcher;
+        homes.editAll(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
+        homes.plan = importHomes(homes.opened)->plan;
+        QCOMPARE(std::exchange(homes.plan.nodes[0].portOffset, 5), 2);
+        const QList<FileChange> files = homes.changes(0)->files;
+        QCOMPARE(files.size(), 1);
+        QVERIFY(files.first().after.contains("-DportOffset=5 "));
+    }
+
+    void a_datasource_that_stays_on_the_old_server_is_named()
+    {
+        Homes homes = pair();
+        homes.editAll(
+            kMaster, u"</datasources>"_s,
+            u"<datasource><name>REPORTS</name><definition><configuration><url>%1</url>"
+            "<username>root</username></configuration></definition></datasource></datasources>"_s
+                .arg(kServer));
+        const auto notes = [&homes] { return homes.changes(0)->notes.filter(u"REPORTS"_s); };
+        QCOMPARE(notes().size(), 0);
+        homes.plan.connection().host = u"192.0.2.60"_s;
+        QCOMPARE(notes().size(), 1);
+    }
+
+    void an_encrypted_vault_gets_no_plain_password_and_that_is_said()
+    {
+        Homes homes = pair();
+        homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
+                                      "Carbon.Security.KeyStore.Password=Y2lwaGVy\n");
+        homes.plan.cluster.secureVault = true;
+        const Result<NodeChanges> changes = homes.changes(0);
+        QVERIFY_OK(changes);
+        for (const FileChange &file : changes->files)
+            QVERIFY2(!file.path.contains("cipher"_L1) && !file.after.contains("secretAlias=\"Data"),
+                     qPrintable(file.path));
+        QCOMPARE(changes->notes.filter(u"metrics-datasources.xml: password"_s).size(), 1);
+    }
+
+    void a_user_store_that_stays_on_the_old_server_is_named()
+    {
+        Homes homes = pair();
+        homes.editAll(kUsers, u"</Realm>"_s,
+                      u"<Property name='url'>%1</Property></Realm>"_s.arg(kServer));
+        QCOMPARE(homes.changes(0)->notes, QStringList());
+        homes.plan.connection().host = u"192.0.2.60"_s;
+        QCOMPARE(homes.changes(0)->notes.filter(kUsers).size(), 1);
+    }
+
+    void an_old_address_that_stays_is_named()
+    {
+        Homes homes = pair();
+        const QString launcher = homes.opened.profile->launcher;
+        const QString old = std::exchange(homes.plan.nodes[0].ip, u"192.0.2.60"_s);
+        QCOMPARE(homes.changes(0)->notes, QStringList());
+        homes.edit(0, launcher, u"\n"_s, u"\nexport SPARK_LOCAL_IP=%1\n"_s.arg(old));
+        QCOMPARE(homes.changes(0)->notes.filter(launcher).filter(old).size(), 1);
+    }
+
+    void a_password_in_a_url_is_not_lost()
+    {
+        Homes homes = pair();
+        homes.editAll(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
+        QCOMPARE(homes.changes(0, {})->files.size(), 0);
+        homes.plan.databases.metrics.name = u"other"_s;
+        QVERIFY_ERROR(homes.changes(0, {}), u"databases.metrics.password is missing"_s);
+    }
+
+    void a_password_from_a_system_property_stays_there()
+    {
+        Homes homes = pair();
+        homes.editAll(kMetrics, u"db-secret"_s, u"${db.password}"_s);
+        const Result<NodeChanges> changes = homes.changes(0);
+        QVERIFY_OK(changes);
+        QCOMPARE(changes->files.size(), 0);
+        QCOMPARE(changes->notes.filter(u"${db.password}"_s).size(), 1);
+    }
+
+    void one_datasource_is_not_given_two_databases()
+    {
+        Homes homes = pair();
+        homes.editAll(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
+        QVERIFY_ERROR(homes.changes(0), u"share the datasource WSO2_DAS_REG"_s);
+        homes.plan.databases.users.name = homes.plan.databases.registry.name;
+        QCOMPARE(homes.changes(0)->files.size(), 0);
+    }
+};
+
+} // namespace das
+
+QTEST_GUILESS_MAIN(das::TestChangingHomes)
+#include "tst_changinghomes.moc"
