@@ -45,7 +45,6 @@ set(sources
     profile/databasefacts.cpp
     profile/expand.cpp
     profile/facts.cpp
-    profile/homenames.cpp
     profile/ports.cpp
     profile/productfacts.cpp
     profile/productprofile.cpp
@@ -145,8 +144,7 @@ set(sources
     verify/nodelog.cpp
     verify/rolechecks.cpp
     verify/verdicttext.cpp
-    import/agreement.cpp
-    import/homechanges.cpp
+    import/differences.cpp
     import/homechecks.cpp
     import/homedatabases.cpp
     import/homemembers.cpp

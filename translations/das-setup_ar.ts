@@ -483,10 +483,6 @@
         <translation>صنف برنامج التشغيل</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>نوع المخزن</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>استخدام Secure Vault</translation>
     </message>
@@ -667,18 +663,6 @@
         <translation>اذكر مصدر البيانات الذي تشترك فيه كل العقد</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: لا شيء يقرأ مصادر البيانات من النوع %2</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>الموفّر داخل تعليق أو غير موجود؛ لا يستطيع الخادم فتح %1.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>أضف الموفّر إلى analytics-datasources.xml أو أخرجه من التعليق</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: لا يستخدم أي مخزن مصدر البيانات %2</translation>
     </message>
@@ -849,10 +833,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>أعطِ الاثنين الاسم نفسه. ما كتبته العقدة في سجل Registry الخاص بها في الأثناء يبقى هناك</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>ليس له instanceId.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5411,10 +5391,6 @@
         <translation>رئيس Spark الخارجي</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>هدف الوصل %1</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: سيكتب `das-setup apply` القيمة «%2»</translation>
     </message>
@@ -6586,10 +6562,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>في كل عقدة ESB، استبدل هذا السطر في conf/synapse.properties. ثم أعد تشغيل ESB.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>استخدام مزامن النشر</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -12415,10 +12387,6 @@ Drop the log on the row of its node.</source>
         <translation>بيانات الفهرس في HDFS</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>بيانات الفهرس في HDFS</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>مصدر بيانات الفهرس</translation>
     </message>
@@ -12717,6 +12685,26 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the use of Storm</source>
         <translation>استخدام Storm</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>نوع المخزن</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>عدد النسخ المتماثلة</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>عدد الأجزاء</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>هدف نقطة التركيب</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>استخدام مزامن النشر</translation>
     </message>
 </context>
 </TS>

@@ -479,10 +479,6 @@
         <translation>die Treiberklasse</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>die Art des Stores</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>die Verwendung von Secure Vault</translation>
     </message>
@@ -663,18 +659,6 @@
         <translation>Geben Sie die Datenquelle an, die alle Knoten gemeinsam nutzen</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: Nichts liest Datenquellen vom Typ %2</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>Der Provider ist auskommentiert oder fehlt ganz; der Server kann %1 nicht öffnen.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>Fügen Sie den Provider in analytics-datasources.xml hinzu oder entfernen Sie die Kommentarzeichen</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: Kein Store verwendet die Datenquelle %2</translation>
     </message>
@@ -845,10 +829,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>Geben Sie beiden denselben Namen. Was der Knoten bis dahin in seine eigene Registry geschrieben hat, bleibt dort</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>Sie hat keine instanceId.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5403,10 +5383,6 @@
         <translation>der externe Spark-Master</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>das Ziel von %1</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: `das-setup apply` würde „%2“ schreiben</translation>
     </message>
@@ -6566,10 +6542,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>Ersetzen Sie auf jedem ESB-Knoten diese Zeile in conf/synapse.properties. Starten Sie dann den ESB neu.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>die Verwendung des Deployment Synchronizers</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -12051,10 +12023,6 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
         <translation>Die Indexdaten in HDFS</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>Die Indexdaten liegen in HDFS</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>Die Datenquelle der Indexdaten</translation>
     </message>
@@ -12353,6 +12321,26 @@ Ziehen Sie das Log auf die Zeile seines Knotens.</translation>
     <message>
         <source>the use of Storm</source>
         <translation>die Verwendung von Storm</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>die Art des Stores</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>die Anzahl der Replikate</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>die Anzahl der Shards</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>das Ziel des Mounts</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>die Verwendung des Deployment Synchronizers</translation>
     </message>
 </context>
 </TS>

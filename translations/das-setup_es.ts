@@ -479,10 +479,6 @@
         <translation>la clase del controlador</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>el tipo de almacén</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>el uso de Secure Vault</translation>
     </message>
@@ -663,18 +659,6 @@
         <translation>Indique la fuente de datos que comparten todos los nodos</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: nada lee fuentes de datos del tipo %2</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>El proveedor está en un comentario o no existe; el servidor no puede abrir %1.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>Añada el proveedor a analytics-datasources.xml o sáquelo del comentario</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: ningún almacén usa la fuente de datos %2</translation>
     </message>
@@ -845,10 +829,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>Dé a ambos el mismo nombre. Lo que el nodo haya escrito entretanto en su propio registro se queda ahí</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>No tiene instanceId.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5403,10 +5383,6 @@
         <translation>el master de Spark externo</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>el destino de %1</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: `das-setup apply` escribiría «%2»</translation>
     </message>
@@ -6566,10 +6542,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>En cada nodo del ESB, sustituya esta línea en conf/synapse.properties. Después reinicie el ESB.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>el uso del sincronizador de despliegue</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -12051,10 +12023,6 @@ Suelte el registro en la fila de su nodo.</translation>
         <translation>Los datos de índice en HDFS</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>Los datos de índice están en HDFS</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>La fuente de datos del índice</translation>
     </message>
@@ -12353,6 +12321,26 @@ Suelte el registro en la fila de su nodo.</translation>
     <message>
         <source>the use of Storm</source>
         <translation>el uso de Storm</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>el tipo de almacén</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>el número de réplicas</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>el número de fragmentos</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>el destino del montaje</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>el uso del sincronizador de despliegue</translation>
     </message>
 </context>
 </TS>

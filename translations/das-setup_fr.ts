@@ -479,10 +479,6 @@
         <translation>la classe du pilote</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>le type de magasin</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>l’usage de Secure Vault</translation>
     </message>
@@ -663,18 +659,6 @@
         <translation>Indiquez la source de données que tous les nœuds partagent</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1&#xa0;: rien ne lit les sources de données de type %2</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>Le fournisseur est en commentaire ou absent&#xa0;; le serveur ne peut pas ouvrir %1.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>Ajoutez le fournisseur à analytics-datasources.xml ou sortez-le de son commentaire</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1&#xa0;: aucun magasin n’utilise la source de données %2</translation>
     </message>
@@ -845,10 +829,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>Donnez le même nom aux deux. Ce que le nœud a écrit entre-temps dans son propre registre y reste</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>Il n’a pas d’instanceId.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5403,10 +5383,6 @@
         <translation>le master Spark externe</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>la cible de %1</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1&#xa0;: `das-setup apply` écrirait «&#xa0;%2&#xa0;»</translation>
     </message>
@@ -6566,10 +6542,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>Sur chaque nœud ESB, remplacez cette ligne dans conf/synapse.properties. Redémarrez ensuite l’ESB.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>l’utilisation du synchroniseur de déploiement</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -7824,23 +7796,23 @@
     </message>
     <message>
         <source>%1 and %2 share the datasource %3; give both the same database and user</source>
-        <translation>%1 et %2 partagent la source de données %3 ; donnez-leur la même base et le même utilisateur</translation>
+        <translation>%1 et %2 partagent la source de données %3&#xa0;; donnez-leur la même base et le même utilisateur</translation>
     </message>
     <message>
         <source>The user store in %1 is not changed; enter a new address or password there too</source>
-        <translation>Le magasin d’utilisateurs de %1 n’est pas modifié ; saisissez-y aussi la nouvelle adresse ou le nouveau mot de passe</translation>
+        <translation>Le magasin d’utilisateurs de %1 n’est pas modifié&#xa0;; saisissez-y aussi la nouvelle adresse ou le nouveau mot de passe</translation>
     </message>
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
-        <translation>Le mot de passe de %1 reste dans %2 ; définissez-y le nouveau</translation>
+        <translation>Le mot de passe de %1 reste dans %2&#xa0;; définissez-y le nouveau</translation>
     </message>
     <message>
         <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 contient encore l’ancienne adresse %2 ; modifiez-la si elle désigne ce nœud</translation>
+        <translation>%1 contient encore l’ancienne adresse %2&#xa0;; modifiez-la si elle désigne ce nœud</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
-        <translation>Le magasin de clés %1 n’est pas copié ; copiez-le depuis %2</translation>
+        <translation>Le magasin de clés %1 n’est pas copié&#xa0;; copiez-le depuis %2</translation>
     </message>
     <message>
         <source>The host %1 is not used</source>
@@ -12051,10 +12023,6 @@ Déposez le journal sur la ligne de son nœud.</translation>
         <translation>Les données d’index dans HDFS</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>Les données d’index sont dans HDFS</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>La source de données des données d’index</translation>
     </message>
@@ -12353,6 +12321,26 @@ Déposez le journal sur la ligne de son nœud.</translation>
     <message>
         <source>the use of Storm</source>
         <translation>l’utilisation de Storm</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>le type de magasin</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>le nombre de répliques</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>le nombre de fragments</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>la cible du montage</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>l’utilisation du synchroniseur de déploiement</translation>
     </message>
 </context>
 </TS>

@@ -478,10 +478,6 @@
         <translation>ドライバークラス</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>ストアの種類</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault の使用</translation>
     </message>
@@ -662,18 +658,6 @@
         <translation>全ノードで共有するデータソースを指定してください</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: 種類 %2 のデータソースを読むものがありません</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>プロバイダーがコメントの中にあるか、ありません。サーバーは %1 を開けません。</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>プロバイダーを analytics-datasources.xml に追加するか、コメントから外してください</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: データソース %2 を使うストアがありません</translation>
     </message>
@@ -844,10 +828,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>両方に同じ名前を付けてください。それまでにノードが自分のレジストリに書いたものはそこに残ります</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>instanceId がありません。</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5401,10 +5381,6 @@
         <translation>外部 Spark マスター</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>%1 のターゲット</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: `das-setup apply` を実行すると「%2」が書き込まれます</translation>
     </message>
@@ -6561,10 +6537,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>各 ESB ノードで conf/synapse.properties のこの行を置き換え、ESB を再起動してください。</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>デプロイ同期の使用</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -11960,10 +11932,6 @@ Drop the log on the row of its node.</source>
         <translation>HDFS の索引データ</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>索引データは HDFS にあります</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>索引データのデータソース</translation>
     </message>
@@ -12262,6 +12230,26 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the use of Storm</source>
         <translation>Storm の使用</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>ストアの種類</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>レプリカ数</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>シャード数</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>マウント先</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>デプロイ同期の使用</translation>
     </message>
 </context>
 </TS>

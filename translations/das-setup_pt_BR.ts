@@ -479,10 +479,6 @@
         <translation>a classe do driver</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>o tipo de armazenamento</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>o uso do Secure Vault</translation>
     </message>
@@ -663,18 +659,6 @@
         <translation>Indique a fonte de dados que todos os nós compartilham</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: nada lê fontes de dados do tipo %2</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>O provedor está em um comentário ou não existe; o servidor não consegue abrir %1.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>Adicione o provedor a analytics-datasources.xml ou tire-o do comentário</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: nenhum armazenamento usa a fonte de dados %2</translation>
     </message>
@@ -845,10 +829,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>Dê o mesmo nome a ambos. O que o nó gravou nesse meio-tempo em seu próprio registro fica lá</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>Ela não tem instanceId.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5403,10 +5383,6 @@
         <translation>o master externo do Spark</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>o destino de %1</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: `das-setup apply` gravaria “%2”</translation>
     </message>
@@ -6566,10 +6542,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>Em cada nó do ESB, substitua esta linha em conf/synapse.properties. Depois reinicie o ESB.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>o uso do sincronizador de implantação</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -12051,10 +12023,6 @@ Solte o log na linha do seu nó.</translation>
         <translation>Os dados de índice no HDFS</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>Os dados de índice ficam no HDFS</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>A fonte de dados dos dados de índice</translation>
     </message>
@@ -12353,6 +12321,26 @@ Solte o log na linha do seu nó.</translation>
     <message>
         <source>the use of Storm</source>
         <translation>o uso do Storm</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>o tipo de armazenamento</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>o número de réplicas</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>o número de fragmentos</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>o destino da montagem</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>o uso do sincronizador de implantação</translation>
     </message>
 </context>
 </TS>

@@ -479,10 +479,6 @@
         <translation>ධාවක පන්තිය</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>ගබඩා වර්ගය</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault භාවිතය</translation>
     </message>
@@ -663,18 +659,6 @@
         <translation>සියලු නෝඩ බෙදාගන්නා දත්ත මූලාශ්‍රය නම් කරන්න</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: %2 වර්ගයේ දත්ත මූලාශ්‍ර කිසිවක් කියවන්නේ නැත</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>සපයන්නා විවරණයක් තුළ ඇත, නැතහොත් කොහෙත්ම නැත; සේවාදායකයට %1 විවෘත කළ නොහැක.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>analytics-datasources.xml වෙත සපයන්නා එක් කරන්න, නැතහොත් එය විවරණයෙන් පිටතට ගන්න</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: කිසිදු ගබඩාවක් %2 දත්ත මූලාශ්‍රය භාවිත නොකරයි</translation>
     </message>
@@ -845,10 +829,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>දෙකටම එකම නම දෙන්න. නෝඩය මේ අතර තම රෙජිස්ට්‍රියට ලියූ දේ එහිම රැඳේ</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>එහි instanceId නැත.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5403,10 +5383,6 @@
         <translation>බාහිර Spark master</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>%1 හි ඉලක්කය</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: `das-setup apply` මගින් “%2” ලියනු ඇත</translation>
     </message>
@@ -6566,10 +6542,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>සෑම ESB නෝඩයකම conf/synapse.properties හි මෙම පේළිය ප්‍රතිස්ථාපනය කරන්න. ඉන්පසු ESB යළි අරඹන්න.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>යෙදවුම් සමමුහුර්තකයේ භාවිතය</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -12051,10 +12023,6 @@ Drop the log on the row of its node.</source>
         <translation>HDFS හි සුචි දත්ත</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>සුචි දත්ත ඇත්තේ HDFS හිය</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>සුචි දත්තවල දත්ත මූලාශ්‍රය</translation>
     </message>
@@ -12353,6 +12321,26 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the use of Storm</source>
         <translation>Storm භාවිතය</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>ගබඩා වර්ගය</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>අනුරූ ගණන</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>කොටස් ගණන</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>සවිකිරීමේ ඉලක්කය</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>යෙදවුම් සමමුහුර්තකයේ භාවිතය</translation>
     </message>
 </context>
 </TS>

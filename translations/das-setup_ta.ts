@@ -479,10 +479,6 @@
         <translation>இயக்கி வகுப்பு</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>சேமிப்பகத்தின் வகை</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault பயன்பாடு</translation>
     </message>
@@ -663,18 +659,6 @@
         <translation>எல்லாக் கணுக்களும் பகிரும் தரவுமூலத்தைக் குறிப்பிடவும்</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1: %2 வகைத் தரவுமூலங்களை எதுவும் படிப்பதில்லை</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>அதற்கான வழங்குநர் கருத்துரைக்குள் உள்ளது அல்லது இல்லவே இல்லை; சேவையகத்தால் %1-ஐத் திறக்க முடியாது.</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>வழங்குநரை analytics-datasources.xml-இல் சேர்க்கவும், அல்லது கருத்துரையிலிருந்து வெளியே எடுக்கவும்</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1: %2 தரவுமூலத்தை எந்தச் சேமிப்பகமும் பயன்படுத்தவில்லை</translation>
     </message>
@@ -845,10 +829,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>இரண்டுக்கும் ஒரே பெயரைக் கொடுக்கவும். இதற்கிடையில் கணு தன் சொந்தப் பதிவகத்தில் எழுதியது அங்கேயே இருக்கும்</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>அதற்கு instanceId இல்லை.</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5403,10 +5383,6 @@
         <translation>வெளி Spark master</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>%1-இன் இலக்கு</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1: `das-setup apply` “%2” என எழுதும்</translation>
     </message>
@@ -6566,10 +6542,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>ஒவ்வொரு ESB கணுவிலும் conf/synapse.properties இல் இந்த வரியை மாற்றவும். பின் ESB-ஐ மறுதொடக்கவும்.</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>Deployment Synchronizer-இன் பயன்பாடு</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -12051,10 +12023,6 @@ Drop the log on the row of its node.</source>
         <translation>HDFS-இல் உள்ள சுட்டுத் தரவு</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>சுட்டுத் தரவு HDFS-இல் உள்ளது</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>சுட்டுத் தரவின் தரவுமூலம்</translation>
     </message>
@@ -12353,6 +12321,26 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the use of Storm</source>
         <translation>Storm பயன்பாடு</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>சேமிப்பகத்தின் வகை</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>நகல்களின் எண்ணிக்கை</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>துண்டுகளின் எண்ணிக்கை</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>மவுண்டின் இலக்கு</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>Deployment Synchronizer-இன் பயன்பாடு</translation>
     </message>
 </context>
 </TS>

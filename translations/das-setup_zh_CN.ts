@@ -478,10 +478,6 @@
         <translation>驱动程序类</translation>
     </message>
     <message>
-        <source>the kind of store</source>
-        <translation>存储类型</translation>
-    </message>
-    <message>
         <source>the use of Secure Vault</source>
         <translation>Secure Vault 的使用</translation>
     </message>
@@ -662,18 +658,6 @@
         <translation>指定所有节点共享的数据源</translation>
     </message>
     <message>
-        <source>%1: the type %2 has no provider</source>
-        <translation>%1：没有组件读取 %2 类型的数据源</translation>
-    </message>
-    <message>
-        <source>The provider is missing or in a comment, so the server cannot open %1.</source>
-        <translation>提供程序位于注释中，或根本不存在；服务器无法打开 %1。</translation>
-    </message>
-    <message>
-        <source>Add the provider to analytics-datasources.xml, or remove the comment around it</source>
-        <translation>在 analytics-datasources.xml 中添加该提供程序，或取消其注释</translation>
-    </message>
-    <message>
         <source>%1: no store uses the datasource %2</source>
         <translation>%1：没有存储使用数据源 %2</translation>
     </message>
@@ -844,10 +828,6 @@
     <message>
         <source>Use the same name for both. Data in the local registry stays there</source>
         <translation>为两者使用相同的名称。该节点在此期间写入自身注册表的内容仍保留在那里</translation>
-    </message>
-    <message>
-        <source>Its instanceId is missing.</source>
-        <translation>它没有 instanceId。</translation>
     </message>
     <message>
         <source>The remoteInstance &quot;%1&quot; with a dbConfig is missing.</source>
@@ -5401,10 +5381,6 @@
         <translation>外部 Spark master</translation>
     </message>
     <message>
-        <source>the target of %1</source>
-        <translation>%1 的目标</translation>
-    </message>
-    <message>
         <source>%1: `das-setup apply` would write &quot;%2&quot;</source>
         <translation>%1：`das-setup apply` 会写入“%2”</translation>
     </message>
@@ -6561,10 +6537,6 @@
     <message>
         <source>On every ESB node, replace this line in conf/synapse.properties. Then restart the ESB.</source>
         <translation>在每个 ESB 节点上替换 conf/synapse.properties 中的这一行，然后重启 ESB。</translation>
-    </message>
-    <message>
-        <source>the use of the deployment synchronizer</source>
-        <translation>部署同步器的使用</translation>
     </message>
     <message>
         <source>%1 is a standalone server</source>
@@ -11960,10 +11932,6 @@ Drop the log on the row of its node.</source>
         <translation>HDFS 中的索引数据</translation>
     </message>
     <message>
-        <source>The index data is in HDFS</source>
-        <translation>索引数据位于 HDFS 中</translation>
-    </message>
-    <message>
         <source>The index data&apos;s datasource</source>
         <translation>索引数据的数据源</translation>
     </message>
@@ -12262,6 +12230,26 @@ Drop the log on the row of its node.</source>
     <message>
         <source>the use of Storm</source>
         <translation>Storm 的使用</translation>
+    </message>
+    <message>
+        <source>the kind of store</source>
+        <translation>存储类型</translation>
+    </message>
+    <message>
+        <source>the number of replicas</source>
+        <translation>副本数</translation>
+    </message>
+    <message>
+        <source>the number of shards</source>
+        <translation>分片数</translation>
+    </message>
+    <message>
+        <source>the target of the mount</source>
+        <translation>挂载的目标</translation>
+    </message>
+    <message>
+        <source>the use of the deployment synchronizer</source>
+        <translation>部署同步器的使用</translation>
     </message>
 </context>
 </TS>

@@ -8,7 +8,6 @@
 #include "pack/packsurvey.h"
 #include "pack/snapshot.h"
 #include "plan/databases.h"
-#include "profile/expand.h"
 #include "profile/startline.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -237,7 +236,10 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
 {
     if (!m_names) {
         PackFiles files(m_pack, m_profile);
-        m_names = readHome(files, m_profile).names;
+        const Home home = readHome(files, m_profile);
+        if (files.error())
+            return tl::unexpected(*files.error());
+        m_names = home.names;
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
     }
     const Facts facts = m_facts->of(node);

@@ -1,6 +1,6 @@
 #include "export/vaultsteps.h"
 
-#include "profile/databasefacts.h"
+#include "profile/facts.h"
 
 namespace das {
 

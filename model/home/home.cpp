@@ -11,6 +11,8 @@ namespace das {
 
 namespace {
 
+const QString kEvents = u"EVENT_STORE"_s;
+
 /// Whether an edit can ask for it.
 bool isPlain(const QString &name)
 {
@@ -26,19 +28,17 @@ void readSources(PackFiles &files, Home &home)
             const auto value = [&element](QStringView name) {
                 return element.value(u"/definition/configuration/"_s.append(name));
             };
-            const HomeValue url = value(u"url");
-            const HomeValue user = value(u"username");
             const HomeValue password = value(u"password");
-            home.sources.append(
-                {{element.value(u"/name"_s).text, element.value(u"/jndiConfig/name"_s).text,
-                  url.text, file.section(u'/', -1), user.text, password.alias,
-                  variable.match(password.text).captured()},
-                 element.value(u"/definition/@type"_s).text.trimmed(),
-                 element.place(),
-                 url,
-                 user,
-                 value(u"driverClassName"),
-                 value(u"maxActive")});
+            const SourceName name{element.value(u"/name"_s).text,
+                                  element.value(u"/jndiConfig/name"_s).text,
+                                  value(u"url").text,
+                                  file.section(u'/', -1),
+                                  value(u"username").text,
+                                  password.alias,
+                                  variable.match(password.text).captured()};
+            const QString type = element.value(u"/definition/@type"_s).text.trimmed();
+            home.sources.append({name, type, element.place(), value(u"url"), value(u"username"),
+                                 value(u"driverClassName"), value(u"maxActive")});
         }
     }
 }
@@ -69,22 +69,21 @@ void readMounts(PackFiles &files, Home &home)
         const HomeValue jndiName = dataSourceOf(files, config);
         const DataSource *source = home.sourceBy(&SourceName::jndiName, jndiName.text);
         home.mounts.append(
-            {element.value(u"@path"_s), element.value(u"/targetPath"_s),
-             element.value(u"@overwrite"_s), id, cache, config, jndiName,
+            {element.value(u"@path"_s), id, cache, config, jndiName,
              source != nullptr && cache.text.trimmed() == source->user + u'@' + source->url});
     }
 }
 
-/// `edit` writes its class, whose name is not trimmed (facts: files, values).
-void readStore(PackFiles &files, const QString &name, const QString &edit, Home &home)
+void readStores(PackFiles &files, const ProductTraits &traits, Home &home)
 {
-    HomeValue kind = files.value(edit);
-    static const QRegularExpression known(
-        uR"(\.(?:(HBase|RDBMS)AnalyticsRecordStore|(?:HDFS|RDBMS)AnalyticsFileSystem)\z)"_s);
-    if (const QString end = known.match(kind.text).captured(); !end.isEmpty())
-        kind.text = kEventStoreWords[end.startsWith(".RDBMS"_L1) ? 1 : 0].word;
-    if (kind.isThere)
-        home.stores.append({name, kind, files.value(edit + u".dataSource"_s)});
+    const auto read = [&](const QString &name, const QString &edit, bool isOfVersion) {
+        if (isOfVersion && files.value(edit).isThere)
+            home.stores[name] = files.value(edit + u".dataSource"_s);
+    };
+    read(kEvents, u"store.events.hbase"_s, true);
+    read(u"EVENT_STORE_WO"_s, u"store.eventsWo.hbase"_s, traits.writeOptimizedStore);
+    read(u"INDEX_STAGING_STORE"_s, u"store.indexStaging.hbase"_s, traits.analyticsFileSystem);
+    read(u"analytics-file-system"_s, u"fileSystem.hdfs"_s, traits.analyticsFileSystem);
 }
 
 void readReferences(PackFiles &files, const ProductProfile &profile, Home &home)
@@ -102,9 +101,8 @@ void readReferences(PackFiles &files, const ProductProfile &profile, Home &home)
     if (const HomeValue config = home.mountAt(kConfigMount).dataSource;
         config.isThere && config.text != home.references.value(u"registry"_s).text)
         home.references[u"configRegistry"_s] = config;
-    if (const Store events = home.stores.value(0);
-        events.kind.text == kEventStoreWords[1].word && events.dataSource.isThere)
-        home.references[u"eventStore"_s] = events.dataSource;
+    if (kindOfStore(files.value(u"store.events.hbase"_s).text) == "database"_L1)
+        home.references[u"eventStore"_s] = home.stores.value(kEvents);
     // The products look these up by themselves.
     for (const SharedDatabase &shared : sharedDatabases()) {
         const DataSource *source = home.sourceBy(&SourceName::jndiName, shared.jndiName);
@@ -125,8 +123,7 @@ void readMembers(PackFiles &files, Home &home)
                                  member.value(u"/port"_s).text.trimmed();
         static const QRegularExpression open(uR"(\$\{|\A[\d.]+\.(\d+-\d+|\*):)"_s);
         home.hasOwnMembership |= scheme == "wka"_L1 && open.match(endpoint).hasMatch();
-        home.members.append({endpoint, member.place(), true});
-        home.names.members.insert(endpoint);
+        home.names.members.insert(endpoint, member.place().line);
     }
     home.names.findsMembers = home.isClustered || home.hasOwnMembership;
     home.names.address = files.value(u"clustering.host"_s).text;
@@ -169,9 +166,9 @@ void nameSources(Home &home)
     take(kLocalKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &shared : sharedDatabases())
         take(shared.key, shared.file);
+    const QList<SourceName> taken = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
-        if (std::ranges::count(std::as_const(home.names.sources), source.name, &SourceName::name) ==
-            0)
+        if (std::ranges::count(taken, source.name, &SourceName::name) == 0)
             home.names.ownSources.append(source);
     }
 }
@@ -197,18 +194,17 @@ void nameRegistries(Home &home)
 
 void nameStores(Home &home)
 {
-    const DataSource *events =
-        home.sourceBy(&SourceName::name, home.stores.value(0).dataSource.text);
+    const DataSource *events = home.sourceBy(&SourceName::name, home.stores.value(kEvents).text);
     if (events != nullptr && events->type == "HBASE"_L1 && isPlain(events->name))
         home.names.hbaseSource = events->name;
-    for (const Store &store : std::as_const(home.stores)) {
-        const DataSource *source = home.sourceBy(&SourceName::name, store.dataSource.text);
+    for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
+        const DataSource *source = home.sourceBy(&SourceName::name, reference.text);
         if (source == nullptr || source == events || isEmbeddedUrl(source->url))
             continue;
         if (source->type == "HDFS"_L1 && isPlain(source->name))
             home.names.hdfsSource = source->name;
         else if (events == nullptr || source->url.isEmpty() || source->url != events->url)
-            home.names.settledStores.insert(store.name);
+            home.names.settledStores.insert(store);
     }
 }
 
@@ -234,19 +230,21 @@ Mount Home::mountAt(const QString &path) const
     return found == mounts.end() ? Mount() : *found;
 }
 
+/// Names of classes are not trimmed (facts: files, values).
+QString kindOfStore(const QString &implementation)
+{
+    if (implementation.endsWith(".RDBMSAnalyticsRecordStore"_L1))
+        return u"database"_s;
+    return implementation.endsWith(".HBaseAnalyticsRecordStore"_L1) ? u"hbase"_s : implementation;
+}
+
 Home readHome(PackFiles &files, const ProductProfile &profile)
 {
     Home home;
     home.names = stockNames(profile);
     readSources(files, home);
     readMounts(files, home);
-    readStore(files, u"EVENT_STORE"_s, u"store.events.hbase"_s, home);
-    if (profile.traits.writeOptimizedStore)
-        readStore(files, u"EVENT_STORE_WO"_s, u"store.eventsWo.hbase"_s, home);
-    if (profile.traits.analyticsFileSystem) {
-        readStore(files, u"INDEX_STAGING_STORE"_s, u"store.indexStaging.hbase"_s, home);
-        readStore(files, u"analytics-file-system"_s, u"fileSystem.hdfs"_s, home);
-    }
+    readStores(files, profile.traits, home);
     readReferences(files, profile, home);
     readMembers(files, home);
     readModes(files, home);
@@ -259,11 +257,9 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         home.names.sparkMaster = u"local"_s;
     home.names.hasOffsetOption = files.value(u"launcher.offset"_s).isThere;
     home.names.hasSvnAlias = files.value(u"vault.sync"_s).isThere;
-    home.names.isVaultEncrypted =
-        isEncrypted(files
-                        .document(profile.configuration + u"/security/cipher-text.properties"_s,
-                                  DocumentKind::CipherText, true)
-                        .source);
+    const QString vault = profile.configuration + u"/security/cipher-text.properties"_s;
+    const PackDocument &texts = files.document(vault, DocumentKind::CipherText, true);
+    home.names.isVaultEncrypted = isEncrypted(texts.source);
     return home;
 }
 

@@ -15,15 +15,8 @@ struct DataSource : SourceName {
 /// A mount of registry.xml, followed over its instance and configuration to the JNDI name of a
 /// datasource (facts: registry, shared registry). A link that leads nowhere is not there.
 struct Mount {
-    HomeValue path, target, overwrite, instance, cacheId, configuration, dataSource;
+    HomeValue path, instance, cacheId, configuration, dataSource;
     bool hasCacheId = false; ///< as it should be: user@URL of the datasource
-};
-
-/// A place where events or index data are kept.
-struct Store {
-    QString name;
-    HomeValue kind; ///< as in the plan, or the class where it is neither
-    HomeValue dataSource;
 };
 
 /// What an installation folder contains, beside the single values at the places of its profile.
@@ -32,10 +25,9 @@ struct Home {
     /// What names the datasource of each purpose; none for those that the home does without.
     QMap<QString, HomeValue> references;
     QList<Mount> mounts;
-    QList<Store> stores;      ///< that of the events first
-    QList<HomeValue> members; ///< the well-known ones, "host:port"
-    HomeValue mode;           ///< of the event processor: the first that is enabled decides
-    bool isHaWorker = false;  ///< (facts: event processing, modes)
+    QMap<QString, HomeValue> stores; ///< the datasources of events and index data, by store
+    HomeValue mode;                  ///< of the event processor: the first that is enabled decides
+    bool isHaWorker = false;         ///< (facts: event processing, modes)
     bool isClustered = false;
     /// It finds members in a way that no plan can write: as in a cloud, or by ranges and variables
     /// in its list (facts: clustering, members).
@@ -48,6 +40,9 @@ struct Home {
     /// Nothing in it is there if there is none.
     Mount mountAt(const QString &path) const;
 };
+
+/// The plan's word for the class of a record store, or the class where it has none.
+QString kindOfStore(const QString &implementation);
 
 /// Where it has no names of its own, or some that cannot be followed, they are those of a stock
 /// pack. A file that cannot be read counts as empty: see PackFiles::error().

@@ -10,33 +10,33 @@ namespace das {
 namespace {
 
 /// What the product does not read as it was meant.
-void checkFiles(Import &import, const HomeReading &home)
+void checkFiles(ImportNotes &notes, const HomeReading &home)
 {
     for (const QString &path : home.survey.missing)
-        import.add(home, {home.path + u'/' + path, 0},
-                   {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
-                    Text::tr("Every pack of %1 contains it.").arg(import.profile.title),
-                    Text::tr("Copy it from the pack")});
+        notes.add(home, {home.path + u'/' + path, 0},
+                  {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
+                   Text::tr("Every pack of %1 contains it.").arg(notes.profile.title),
+                   Text::tr("Copy it from the pack")});
     for (const auto &[other, line] : home.repeated) {
-        if (!import.isTold(other.place))
-            import.add(home, other.place,
-                       {u"import.value.twice"_s,
-                        Text::tr("%1: %2 exists twice").arg(home.id, other.text),
-                        Text::tr("The product uses line %1.").arg(line),
-                        Text::tr("Remove the other one"), Severity::Warning});
+        if (!notes.isTold(other.place))
+            notes.add(home, other.place,
+                      {u"import.value.twice"_s,
+                       Text::tr("%1: %2 exists twice").arg(home.id, other.text),
+                       Text::tr("The product uses line %1.").arg(line),
+                       Text::tr("Remove the other one"), Severity::Warning});
     }
     for (const HomeValue &key :
          home.roles.testFlag(Role::Analyzer) ? home.glued : QList<HomeValue>())
-        import.add(home, key.place,
-                   {u"import.spark.blank"_s,
-                    Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
-                    Text::tr("The server ignores the line."),
-                    Text::tr("Add a space after %1").arg(key.text)});
+        notes.add(home, key.place,
+                  {u"import.spark.blank"_s,
+                   Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
+                   Text::tr("The server ignores the line."),
+                   Text::tr("Add a space after %1").arg(key.text)});
     // (facts: files, datasource files)
     for (const DataSource &source : home.sources) {
         const DataSource *first = home.sourceBy(&SourceName::name, source.name);
         if (first != &source && first != nullptr)
-            import.add(
+            notes.add(
                 home, source.place,
                 {u"import.datasource.twice"_s,
                  Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
@@ -48,34 +48,34 @@ void checkFiles(Import &import, const HomeReading &home)
 }
 
 /// `what` names a datasource that is not there, or none.
-void addNoSource(Import &import, const HomeReading &home, const QString &what,
+void addNoSource(ImportNotes &notes, const HomeReading &home, const QString &what,
                  const HomeValue &name)
 {
-    import.add(home, name.place,
-               name.text.isEmpty()
-                   ? Fault{u"import.datasource.unnamed"_s,
-                           Text::tr("%1: %2 has no datasource").arg(home.id, what),
-                           Text::tr("The element is missing or misspelled."),
-                           Text::tr("Enter a datasource; `das-setup diff` shows where")}
-                   : Fault{u"import.datasource.missing"_s,
-                           Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
-                               .arg(home.id, what, name.text),
-                           Text::tr("It may be in a comment, or have another name."),
-                           Text::tr("Enter an existing datasource")});
+    notes.add(home, name.place,
+              name.text.isEmpty()
+                  ? Fault{u"import.datasource.unnamed"_s,
+                          Text::tr("%1: %2 has no datasource").arg(home.id, what),
+                          Text::tr("The element is missing or misspelled."),
+                          Text::tr("Enter a datasource; `das-setup diff` shows where")}
+                  : Fault{u"import.datasource.missing"_s,
+                          Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
+                              .arg(home.id, what, name.text),
+                          Text::tr("It may be in a comment, or have another name."),
+                          Text::tr("Enter an existing datasource")});
 }
 
-void checkReferences(Import &import, const HomeReading &home)
+void checkReferences(ImportNotes &notes, const HomeReading &home)
 {
     const DataSource *own = home.sourceFor(kLocalKey);
     if (own == nullptr)
-        addNoSource(import, home, Text::tr("its own registry"), home.references[kLocalKey]);
+        addNoSource(notes, home, Text::tr("its own registry"), home.references[kLocalKey]);
     for (const SharedDatabase &shared : sharedDatabases()) {
         const HomeValue name = home.references.value(shared.key);
         const DataSource *source = home.sourceFor(shared.key);
         if (source == nullptr && home.references.contains(shared.key))
-            addNoSource(import, home, Text::tr(shared.owner), name);
+            addNoSource(notes, home, Text::tr(shared.owner), name);
         else if (source != nullptr && source == own)
-            import.add(
+            notes.add(
                 home, name.place,
                 {u"import.database.local"_s,
                  Text::tr("%1 keeps %2 in its own database").arg(home.id, Text::tr(shared.owner)),
@@ -86,83 +86,69 @@ void checkReferences(Import &import, const HomeReading &home)
 
 /// A datasource alone does nothing: analytics-config.xml has to name it (facts: event store,
 /// stores).
-void checkStores(Import &import, const HomeReading &home)
+void checkStores(ImportNotes &notes, const HomeReading &home)
 {
     QSet<QString> used;
-    for (const Store &store : home.stores) {
-        const DataSource *source = home.sourceBy(&SourceName::name, store.dataSource.text);
-        if (source == nullptr && !import.isTold(store.dataSource.place))
-            addNoSource(import, home, store.name, store.dataSource);
+    for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
+        const DataSource *source = home.sourceBy(&SourceName::name, reference.text);
+        if (source == nullptr && !notes.isTold(reference.place))
+            addNoSource(notes, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
-                 !import.isTold(source->urlValue.place))
-            import.add(home, source->urlValue.place, embeddedFault(home, source->name, true));
-        used.insert(store.dataSource.text);
+                 !notes.isTold(source->urlValue.place))
+            notes.add(home, source->urlValue.place, embeddedFault(home, source->name, true));
+        used.insert(reference.text);
     }
     for (const DataSource &source : home.sources) {
         if (source.type == "HBASE"_L1 && !used.contains(source.name))
-            import.add(home, source.place,
-                       {u"import.datasource.unused"_s,
-                        Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
-                        Text::tr("The events do not go to HBase."),
-                        Text::tr("Enter it in analytics-config.xml, or remove it")});
-        else if (used.contains(source.name) &&
-                 (source.type == "HBASE"_L1 || source.type == "HDFS"_L1) &&
-                 !home.at(source.type.toLower() + u".provider"_s).isThere)
-            import.add(
-                home, source.place,
-                {u"import.provider.missing"_s,
-                 Text::tr("%1: the type %2 has no provider").arg(home.id, source.type),
-                 Text::tr("The provider is missing or in a comment, so the server cannot open %1.")
-                     .arg(source.name),
-                 Text::tr("Add the provider to analytics-datasources.xml, or remove the comment "
-                          "around it")});
+            notes.add(home, source.place,
+                      {u"import.datasource.unused"_s,
+                       Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
+                       Text::tr("The events do not go to HBase."),
+                       Text::tr("Enter it in analytics-config.xml, or remove it")});
     }
 }
 
-void checkMount(Import &import, const HomeReading &home, const QString &path)
+void checkMount(ImportNotes &notes, const HomeReading &home, const QString &path)
 {
     const Mount mount = home.mountAt(path);
     if (!mount.path.isThere)
-        return import.add(home, home.at(u"registry.mount."_s + path.section(u'/', -1)).place,
-                          {u"import.mount.missing"_s,
-                           Text::tr("%1 does not mount %2").arg(home.id, path),
-                           Text::tr("It does not share that part of the registry."),
-                           Text::tr("Add the mount; `das-setup diff` shows it")});
-    const bool hasInstance = mount.configuration.isThere;
-    const QString reason =
-        hasInstance ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
-                          .arg(mount.configuration.text)
-        : mount.instance.isThere ? Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.")
-                                       .arg(mount.instance.text)
-                                 : Text::tr("Its instanceId is missing.");
+        return notes.add(home, home.at(u"registry.mount."_s + path.section(u'/', -1)).place,
+                         {u"import.mount.missing"_s,
+                          Text::tr("%1 does not mount %2").arg(home.id, path),
+                          Text::tr("It does not share that part of the registry."),
+                          Text::tr("Add the mount; `das-setup diff` shows it")});
+    const HomeValue link = mount.configuration.isThere ? mount.configuration : mount.instance;
+    const QString reason = mount.configuration.isThere
+                               ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
+                               : Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.");
     if (!mount.dataSource.isThere)
-        import.add(
-            home, (hasInstance ? mount.configuration : mount.instance).place,
-            {u"import.mount.broken"_s,
-             Text::tr("%1: the mount of %2 has no database").arg(home.id, path), reason,
-             Text::tr("Use the same name for both. Data in the local registry stays there")});
+        notes.add(home, link.place,
+                  {u"import.mount.broken"_s,
+                   Text::tr("%1: the mount of %2 has no database").arg(home.id, path),
+                   reason.arg(link.text),
+                   Text::tr("Use the same name for both. Data in the local registry stays there")});
 }
 
-void checkMounts(Import &import, const HomeReading &home)
+void checkMounts(ImportNotes &notes, const HomeReading &home)
 {
-    checkMount(import, home, kGovernanceMount);
-    checkMount(import, home, kConfigMount);
+    checkMount(notes, home, kGovernanceMount);
+    checkMount(notes, home, kConfigMount);
     // (facts: registry, duplicates)
     for (const Mount &mount : home.mounts) {
         if (const Place first = home.mountAt(mount.path.text).path.place; first != mount.path.place)
-            import.add(home, mount.path.place,
-                       {u"import.mount.twice"_s,
-                        Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
-                        Text::tr("The first is in line %1. The registry then does not start.")
-                            .arg(first.line),
-                        Text::tr("Remove one of the two")});
+            notes.add(home, mount.path.place,
+                      {u"import.mount.twice"_s,
+                       Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
+                       Text::tr("The first is in line %1. The registry then does not start.")
+                           .arg(first.line),
+                       Text::tr("Remove one of the two")});
     }
     // The product looks at it only where an instance has no dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
     const DataSource *source = home.sourceBy(&SourceName::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.isThere && !mount.hasCacheId && !source->url.isEmpty() &&
         source->userValue.alias.isEmpty() && withoutUrlPassword(source->url) == source->url)
-        import.add(
+        notes.add(
             home, mount.cacheId.place,
             {u"import.mount.cache-id"_s,
              Text::tr("%1: the cacheId is not the user and URL of %2").arg(home.id, source->name),
@@ -171,31 +157,31 @@ void checkMounts(Import &import, const HomeReading &home)
 }
 
 /// HA mode belongs on two receivers, and nowhere else (facts: event processing, two receivers).
-void checkHa(Import &import)
+void checkHa(ImportNotes &notes)
 {
     QList<const HomeReading *> without;
     qsizetype workers = 0;
-    for (const HomeReading &home : std::as_const(import.homes)) {
+    for (const HomeReading &home : std::as_const(notes.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown && !home.names.usesStorm)
             without.append(&home);
         else if (home.isHaWorker && !isReceiver)
-            import.add(home, home.mode.place,
-                       {u"import.ha.role"_s,
-                        Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
-                        Text::tr("It may become active instead of a receiver."),
-                        Text::tr("Turn off HA mode there")});
+            notes.add(home, home.mode.place,
+                      {u"import.ha.role"_s,
+                       Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
+                       Text::tr("It may become active instead of a receiver."),
+                       Text::tr("Turn off HA mode there")});
         else if (home.isHaWorker && ++workers > 2)
-            import.add(home, home.mode.place,
-                       {u"import.ha.many"_s,
-                        Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
-                        Text::tr("It publishes each event again."),
-                        Text::tr("Turn off HA mode there")});
+            notes.add(home, home.mode.place,
+                      {u"import.ha.many"_s,
+                       Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
+                       Text::tr("It publishes each event again."),
+                       Text::tr("Turn off HA mode there")});
     }
-    if (workers >= 2 || import.plan.nodesWith(Role::Receiver).size() < 2)
+    if (workers >= 2 || notes.plan.nodesWith(Role::Receiver).size() < 2)
         return;
     for (const HomeReading *home : std::as_const(without))
-        import.add(
+        notes.add(
             *home, home->mode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
              home->mode.isThere
@@ -218,16 +204,16 @@ Fault embeddedFault(const HomeReading &home, const QString &source, bool isShare
         Text::tr("Use a database on the server"), isShared ? Severity::Error : Severity::Warning};
 }
 
-void checkHomes(Import &import)
+void checkHomes(ImportNotes &notes)
 {
-    checkHa(import);
-    for (const HomeReading &home : std::as_const(import.homes)) {
-        checkReferences(import, home);
-        checkStores(import, home);
-        checkMounts(import, home);
-        checkFiles(import, home);
+    checkHa(notes);
+    for (const HomeReading &home : std::as_const(notes.homes)) {
+        checkReferences(notes, home);
+        checkStores(notes, home);
+        checkMounts(notes, home);
+        checkFiles(notes, home);
         if (!home.rolesAreKnown)
-            import.add(
+            notes.add(
                 home, {home.path, 0},
                 {u"import.roles.unknown"_s,
                  Text::tr("The roles of %1 are only in its start command. DAS Setup assumes %2")
@@ -235,9 +221,9 @@ void checkHomes(Import &import)
                  Text::tr("A node that starts without options has all roles."),
                  Text::tr("Correct the roles in the plan"), Severity::Warning});
         if (home.snapshot != nullptr && !home.snapshot->isRunning)
-            import.add(home, {home.snapshot->host + u':' + home.path, 0},
-                       {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
-                        QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
+            notes.add(home, {home.snapshot->host + u':' + home.path, 0},
+                      {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
+                       QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
     }
 }
 

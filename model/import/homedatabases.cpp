@@ -1,5 +1,6 @@
 #include "import/homereading.h"
 
+#include "plan/databaseurls.h"
 #include "plan/planvalues.h"
 #include "support/text.h"
 
@@ -62,11 +63,11 @@ Texts partsOf(const DataSource &source)
 }
 
 /// Whether its URL holds no more than a plan may.
-bool isReadable(Import &import, const HomeReading &home, const DataSource &source)
+bool isReadable(ImportNotes &notes, const HomeReading &home, const DataSource &source)
 {
     for (const HomeValue &value : {source.urlValue, source.userValue}) {
         if (!value.alias.isEmpty())
-            import.add(
+            notes.add(
                 home, value.place,
                 {u"import.vault"_s,
                  Text::tr("%1: a URL or user of %2 is in Secure Vault").arg(home.id, source.name),
@@ -77,9 +78,9 @@ bool isReadable(Import &import, const HomeReading &home, const DataSource &sourc
     static const QRegularExpression account(u"//[^/]*@|:thin:[^@]+@"_s);
     const std::optional<DatabaseUrl> url = readJdbcUrl(source.url);
     const auto refuse = [&](const QString &message, const QString &fix) {
-        import.add(home, source.urlValue.place,
-                   {u"import.database.url"_s, message.arg(home.id, source.name),
-                    Text::tr("A plan needs this form."), fix});
+        notes.add(home, source.urlValue.place,
+                  {u"import.database.url"_s, message.arg(home.id, source.name),
+                   Text::tr("A plan needs this form."), fix});
         return false;
     };
     if (!url && source.url.contains(placeholder))
@@ -90,11 +91,11 @@ bool isReadable(Import &import, const HomeReading &home, const DataSource &sourc
             Text::tr("%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE"),
             Text::tr("Correct it, or enter the database in the plan"));
     if (url ? url->heldPassword : withoutUrlPassword(source.url) != source.url)
-        import.add(home, source.urlValue.place,
-                   {u"mysql.url-options.secret"_s,
-                    Text::tr("%1: the URL of %2 contains a password").arg(home.id, source.name),
-                    Text::tr("The plan does not contain it."),
-                    Text::tr("Remove it from the URL. It has its own element")});
+        notes.add(home, source.urlValue.place,
+                  {u"mysql.url-options.secret"_s,
+                   Text::tr("%1: the URL of %2 contains a password").arg(home.id, source.name),
+                   Text::tr("The plan does not contain it."),
+                   Text::tr("Remove it from the URL. It has its own element")});
     return source.urlValue.alias.isEmpty();
 }
 
@@ -109,41 +110,45 @@ struct Purpose {
 
 /// Where some have a server, a file of one node is a mistake; where all have a file, it may be
 /// meant.
-void observe(Import &import, Purpose &purpose, bool mayBeFile, bool isNeeded)
+void observe(ImportNotes &notes, Purpose &purpose, bool mayBeFile, bool isNeeded)
 {
     Observations files;
-    for (const HomeReading &home : std::as_const(import.homes)) {
+    for (const HomeReading &home : std::as_const(notes.homes)) {
         const DataSource *source = home.sourceFor(purpose.key);
         if (source == nullptr || (purpose.key != kLocalKey && source == home.sourceFor(kLocalKey)))
             continue;
         if (isEmbeddedUrl(source->url) && isNeeded)
-            files.append({&home, source->urlValue, source->name});
-        if (isEmbeddedUrl(source->url) || !isReadable(import, home, *source))
+            files.append({&home, {source->name, source->urlValue.place}});
+        if (isEmbeddedUrl(source->url) || !isReadable(notes, home, *source))
             continue;
         const QMap<QString, HomeValue> apart{{u"user"_s, source->userValue},
                                              {u"driverClass"_s, source->driver}};
         for (const auto &[key, text] : partsOf(*source).asKeyValueRange()) {
             if (const HomeValue at = apart.value(key, source->urlValue); at.alias.isEmpty())
-                purpose.seen[key].append({&home, {text, at.place}, source->name});
+                purpose.seen[key].append({&home, {text, at.place}});
         }
     }
     purpose.database->isEmbedded = mayBeFile && purpose.seen.isEmpty() && !files.isEmpty();
     for (const Observation &file : purpose.database->isEmbedded ? Observations() : files)
-        import.add(*file.home, file.value.place, embeddedFault(*file.home, file.of, !mayBeFile));
+        notes.add(*file.home, file.value.place,
+                  embeddedFault(*file.home, file.value.text, !mayBeFile));
 }
 
 /// Each node may have its own registry anywhere.
-void agree(Import &import, Purpose &purpose)
+void agree(ImportNotes &notes, Purpose &purpose)
 {
     const QString where = u"databases/%1/"_s.arg(purpose.key);
     const bool isOwn = purpose.key == kLocalKey;
+    const QString source = notes.homes.first().names.sources.value(purpose.key).name;
     bool isOnOneServer = !purpose.seen.isEmpty();
     for (const Part &part : kParts) {
         const Observations seen = purpose.seen.value(part.key);
-        const HomeValue agreed = isOwn ? majorityOf(seen)
-                                       : import.agreeOn(seen, QString::fromLatin1(part.id),
-                                                        Text::tr(part.what), where + u"name"_s);
-        import.places.insert(where + part.key, agreed.place);
+        const QString what = Text::tr("%1 of %2").arg(Text::tr(part.what), source);
+        const HomeValue agreed =
+            isOwn ? majorityOf(seen)
+                  : notes.agreeOn(seen, QString::fromLatin1(part.id), what, where + u"name"_s);
+        notes.places.insert(where + part.key, agreed.place);
+        notes.list(what, isOwn ? Observations() : seen, true);
         if (!isOwn || (isUnanimous(seen) && part.key != "name"_L1))
             (part.isOfServer ? purpose.server : purpose.parts).insert(part.key, agreed.text);
         else if (part.isOfServer)
@@ -153,60 +158,61 @@ void agree(Import &import, Purpose &purpose)
         purpose.server.clear();
 }
 
-void addConnection(Import &import, const QList<Purpose> &purposes)
+void addConnection(ImportNotes &notes, const QList<Purpose> &purposes)
 {
     const Purpose &first = purposes.first();
-    DatabaseConnection &connection = import.plan.connections.emplaceBack();
-    if (import.plan.connections.size() > 1)
+    DatabaseConnection &connection = notes.plan.connections.emplaceBack();
+    if (notes.plan.connections.size() > 1)
         connection.name = first.key;
     Observations users;
     for (const Purpose &each : purposes)
         users.append({nullptr, majorityOf(each.seen.value(u"user"_s))});
     for (const Setting &setting : settingsOf(connection)) {
         setting.of.write(&connection, first.server.value(setting.key));
-        import.places.insert(connectionKey(connection, setting.key),
-                             import.places.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
+        notes.places.insert(connectionKey(connection, setting.key),
+                            notes.places.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
     }
     if (!connection.type->isByAccount)
         connection.user = majorityOf(users).text;
     for (const Purpose &each : purposes) {
         const QString user = each.parts.value(u"user"_s);
         const bool isUsual = user == connection.user || connection.type->isByAccount;
-        *each.database = {false,
-                          connection.name,
-                          each.parts.value(u"name"_s),
-                          isUsual ? QString() : user,
-                          each.parts.value(u"schema"_s),
-                          each.parts.value(u"ownUrl"_s)};
+        *each.database = {false, connection.name, each.parts[u"name"_s],
+                          isUsual ? QString() : user};
+        each.database->schema = each.parts[u"schema"_s];
+        each.database->url = each.parts[u"ownUrl"_s];
     }
 }
 
 /// Where each node's own registry is on another server, all go with a connection whose driver opens
-/// them; one of another type leaves a URL its usual driver.
+/// them.
 void findDriverOfOwn(ClusterPlan &plan, const Purpose &own)
 {
-    const Observations types = own.seen.value(u"type"_s);
     const Observations drivers = own.seen.value(u"driverClass"_s);
-    if (!own.server.isEmpty() || !isUnanimous(types) || !isUnanimous(drivers))
+    if (!own.server.isEmpty() || !isUnanimous(drivers))
         return;
-    const auto fitOf = [&](const DatabaseConnection &each) {
-        const bool hasDriver = each.driverClass == drivers.first().value.text;
-        return each.type->name != types.first().value.text ? 1 : 2 * int(hasDriver);
-    };
-    const auto best = std::ranges::max_element(plan.connections, {}, fitOf);
-    if (best != plan.connections.begin())
-        plan.databases.local.connection = best->name;
+    const DataSource &source = *drivers.first().home->sourceFor(kLocalKey);
+    auto found = std::ranges::find_if(plan.connections, [&source](const DatabaseConnection &each) {
+        return driverClassOf(each, source.url) == source.driver.text;
+    });
+    if (found == plan.connections.end()) {
+        found = plan.connections.insert(found, serverAt(source.url, plan.connection()));
+        found->name = kLocalKey;
+        found->driverClass = source.driver.text;
+        found->host = found->url = QString();
+    }
+    plan.databases.local.connection = found == plan.connections.begin() ? QString() : found->name;
 }
 
 /// Its name, and what it has otherwise than the plan says of all of them.
-void takeOwnRegistry(Import &import, const Observation &name)
+void takeOwnRegistry(ImportNotes &notes, const Observation &name)
 {
-    ClusterPlan &plan = import.plan;
+    ClusterPlan &plan = notes.plan;
     NodePlan &node = plan.nodes[name.home->index];
     const DataSource &source = *name.home->sourceFor(kLocalKey);
     const QString url = withoutUrlPassword(source.url);
     node.database = name.value.text;
-    import.places.insert(u"nodes/%1/database"_s.arg(name.home->index), name.value.place);
+    notes.places.insert(name.home->key() + u"/database"_s, name.value.place);
     if (const auto parts = readJdbcUrl(url); parts && parts->schema != plan.databases.local.schema)
         node.databaseSchema = parts->schema;
     if (!isSameUrl(jdbcUrl(plan, node), url)) {
@@ -219,13 +225,13 @@ void takeOwnRegistry(Import &import, const Observation &name)
 
 } // namespace
 
-void takeDatabases(Import &import)
+void takeDatabases(ImportNotes &notes)
 {
-    ClusterPlan &plan = import.plan;
+    ClusterPlan &plan = notes.plan;
     QList<QList<Purpose>> servers;
     const auto take = [&](Purpose purpose, bool mayBeFile, bool isNeeded) {
-        observe(import, purpose, mayBeFile, isNeeded);
-        agree(import, purpose);
+        observe(notes, purpose, mayBeFile, isNeeded);
+        agree(notes, purpose);
         const auto known = std::ranges::find_if(servers, [&purpose](const QList<Purpose> &server) {
             return server.first().server == purpose.server;
         });
@@ -243,10 +249,10 @@ void takeDatabases(Import &import)
     if (!servers.isEmpty())
         plan.connections.clear();
     for (const QList<Purpose> &purposes : std::as_const(servers))
-        addConnection(import, purposes);
+        addConnection(notes, purposes);
     findDriverOfOwn(plan, own);
     for (const Observation &name : own.seen.value(u"name"_s))
-        takeOwnRegistry(import, name);
+        takeOwnRegistry(notes, name);
 }
 
 } // namespace das

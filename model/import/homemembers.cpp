@@ -14,65 +14,48 @@ bool hasList(const HomeReading &home)
     return home.at(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasOwnMembership;
 }
 
-QSet<QString> listedBy(const HomeReading &home)
-{
-    QSet<QString> listed;
-    for (const HomeValue &member : home.members)
-        listed.insert(member.text);
-    return listed;
-}
-
 /// Two nodes or more of one role that all others know, and know alone, are no mistake.
-bool areWellKnown(Role role, const Import &import)
+bool areWellKnown(Role role, const ImportNotes &notes)
 {
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
     const auto listsThem = [&](const HomeReading &home) {
-        const QSet<QString> listed = listedBy(home);
-        return hasList(home) && std::ranges::all_of(import.homes, [&](const HomeReading &other) {
-                   return &other == &home ||
-                          listed.contains(import.plan.nodes[other.index].endpoint()) ==
-                              hasRole(other);
+        return hasList(home) && std::ranges::all_of(notes.homes, [&](const HomeReading &other) {
+                   return &other == &home || home.lists(other.endpoint) == hasRole(other);
                });
     };
-    const auto count = std::ranges::count_if(import.homes, hasRole);
-    return count >= 2 && count < import.homes.size() &&
-           std::ranges::all_of(import.homes, listsThem);
+    const auto count = std::ranges::count_if(notes.homes, hasRole);
+    return count >= 2 && count < notes.homes.size() && std::ranges::all_of(notes.homes, listsThem);
 }
 
 /// A node that the others list under another address than it announces is one fault. The plan gets
 /// the listed address where the node's other files have that too; else the node may have moved.
-/// `endpoints`, of the nodes, become as the lists have them.
-void findWrongAddress(Import &import, QStringList &endpoints)
+void findWrongAddress(ImportNotes &notes, QSet<QString> &known)
 {
     QSet<QString> all;
-    for (const HomeReading &home : std::as_const(import.homes))
-        all += listedBy(home);
-    const auto unknown =
-        all - QSet(endpoints.cbegin(), endpoints.cend()) - QSet{import.quorumMember};
+    for (const HomeReading &home : std::as_const(notes.homes))
+        all += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
+    const QSet<QString> unknown = all - known;
     const QString listed = unknown.size() == 1 ? *unknown.cbegin() : QString();
     const QString host = hostOf(listed);
     const auto isMeant = [&](const HomeReading &home) { // by HA mode, not by its own address
-        return import.plan.nodes[home.index].ip != host && home.at(u"ha.eventSync"_s).text == host;
+        return home.names.address != host && home.at(u"ha.eventSync"_s).text == host;
     };
     const auto isUnlisted = [&](const HomeReading &home) {
-        return isIpv4(import.plan.nodes[home.index].ip) &&
-               (!all.contains(endpoints[home.index]) || isMeant(home));
+        return isIpv4(home.names.address) && (!all.contains(home.endpoint) || isMeant(home));
     };
-    const auto listsIt = [&listed](const HomeReading &home) {
-        return listedBy(home).contains(listed);
-    };
-    if (!isIpv4(host) || isLoopback(host) || std::ranges::count_if(import.homes, isUnlisted) != 1 ||
-        std::ranges::count_if(import.homes, listsIt) < 2)
+    const auto listsIt = [&listed](const HomeReading &home) { return home.lists(listed); };
+    if (!isIpv4(host) || isLoopback(host) || std::ranges::count_if(notes.homes, isUnlisted) != 1 ||
+        std::ranges::count_if(notes.homes, listsIt) < 2)
         return;
-    const HomeReading &home = *std::ranges::find_if(import.homes, isUnlisted);
-    NodePlan &node = import.plan.nodes[home.index];
-    import.add(
+    HomeReading &home = *std::ranges::find_if(notes.homes, isUnlisted);
+    NodePlan &node = notes.plan.nodes[home.index];
+    notes.add(
         home, home.at(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
         {isLoopback(node.ip) ? u"node.ip.loopback"_s : u"import.member.address"_s,
          Text::tr("%1 announces %2, but is listed as %3").arg(home.id, node.endpoint(), listed),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    endpoints[home.index] = listed;
+    known.insert(home.endpoint = listed);
     if (isLoopback(node.ip) || listsIt(home) || isMeant(home)) {
         node.ip = host;
         node.port = listed.section(u':', -1).toInt();
@@ -93,56 +76,55 @@ Fault unknownMember(const QString &id, const QString &endpoint)
             Text::tr("Import its installation folder too, or remove the member")};
 }
 
-void checkList(Import &import, const HomeReading &home, const QStringList &endpoints)
+void checkList(ImportNotes &notes, const HomeReading &home, const QSet<QString> &known)
 {
-    const QSet<QString> known(endpoints.cbegin(), endpoints.cend());
-    for (const HomeValue &member : home.members) {
-        if (!known.contains(member.text) && member.text != import.quorumMember)
-            import.add(home, member.place, unknownMember(home.id, member.text));
-    }
-    const QSet<QString> listed = listedBy(home);
-    const std::optional<Role> only = import.plan.cluster.wellKnownMembers;
+    const Place list = home.at(u"clustering.members"_s).place;
+    QStringList unknown = home.names.members.keys();
+    unknown.removeIf([&known](const QString &member) { return known.contains(member); });
+    unknown.sort();
+    for (const QString &member : std::as_const(unknown))
+        notes.add(home, {list.file, home.names.members[member]}, unknownMember(home.id, member));
+    const std::optional<Role> only = notes.plan.cluster.wellKnownMembers;
     QList<const HomeReading *> missing;
     bool listsAnother = false;
-    for (const HomeReading &other : std::as_const(import.homes)) {
+    for (const HomeReading &other : std::as_const(notes.homes)) {
         if (&other == &home || (only && !other.roles.testFlag(*only)))
             continue;
-        if (listed.contains(endpoints[other.index]))
+        if (home.lists(other.endpoint))
             listsAnother = true;
         else
             missing.append(&other);
     }
     for (const HomeReading *other : std::as_const(missing))
-        import.add(home, home.at(u"clustering.members"_s).place,
-                   {u"import.member.missing"_s,
-                    Text::tr("%1 does not list %2 (%3) as a member")
-                        .arg(home.id, other->id, endpoints[other->index]),
-                    listsAnother ? Text::tr("It finds that node only through others.")
-                                 : Text::tr("It lists no other node at all."),
-                    Text::tr("Add the member"),
-                    listsAnother ? Severity::Warning : Severity::Error});
+        notes.add(home, list,
+                  {u"import.member.missing"_s,
+                   Text::tr("%1 does not list %2 (%3) as a member")
+                       .arg(home.id, other->id, other->endpoint),
+                   listsAnother ? Text::tr("It finds that node only through others.")
+                                : Text::tr("It lists no other node at all."),
+                   Text::tr("Add the member"), listsAnother ? Severity::Warning : Severity::Error});
 }
 
 } // namespace
 
-void takeMembers(Import &import)
+void takeMembers(ImportNotes &notes)
 {
-    const bool isOwn = std::ranges::any_of(import.homes, &Home::hasOwnMembership) &&
-                       isUnanimous(import.observe(u"clustering.scheme"_s));
-    if (isOwn || !import.quorumMember.isEmpty())
-        import.plan.cluster.membership = Membership::Keep;
+    const bool isOwn = std::ranges::any_of(notes.homes, &Home::hasOwnMembership) &&
+                       isUnanimous(notes.observe(u"clustering.scheme"_s));
+    if (isOwn || !notes.quorumMember.isEmpty())
+        notes.plan.cluster.membership = Membership::Keep;
     const auto only =
-        std::ranges::find_if(allRoles(), [&](Role role) { return areWellKnown(role, import); });
+        std::ranges::find_if(allRoles(), [&](Role role) { return areWellKnown(role, notes); });
     if (only != allRoles().end())
-        import.plan.cluster.wellKnownMembers = *only;
-    QStringList endpoints;
-    for (const NodePlan &node : std::as_const(import.plan.nodes))
-        endpoints.append(node.endpoint());
+        notes.plan.cluster.wellKnownMembers = *only;
+    QSet<QString> known{notes.quorumMember};
+    for (const HomeReading &home : std::as_const(notes.homes))
+        known.insert(home.endpoint);
     if (!isOwn)
-        findWrongAddress(import, endpoints);
-    for (const HomeReading &home : std::as_const(import.homes)) {
+        findWrongAddress(notes, known);
+    for (const HomeReading &home : std::as_const(notes.homes)) {
         if (hasList(home))
-            checkList(import, home, endpoints);
+            checkList(notes, home, known);
     }
 }
 

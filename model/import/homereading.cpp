@@ -41,30 +41,27 @@ void findGlued(PackFiles &files, const EditTemplate &place, HomeReading &home)
 
 bool HomeReading::ignores(const QString &place) const
 {
-    const auto isOff = [&](QLatin1StringView part, QLatin1StringView key, bool isOn) {
-        return !isOn && place.startsWith(part) && place != key;
-    };
-    return isOff("sync."_L1, "sync.enabled"_L1, at(u"sync.enabled"_s).text == "true"_L1) ||
-           isOff("server.offset"_L1, {}, !names.hasOffsetOption) ||
-           isOff("ha."_L1, {}, isHaWorker) ||
-           isOff("spark."_L1, {}, roles.testFlag(Role::Analyzer)) || // (facts: spark, settings)
-           isOff("hbaseDb."_L1, {}, at(u"hbaseDb"_s).isThere) ||
-           isOff("hdfsFs."_L1, {}, at(u"hdfsFs"_s).isThere);
+    const QString part = place.section(u'.', 0, 0);
+    if (part == "sync"_L1)
+        return place != "sync.enabled"_L1 && at(u"sync.enabled"_s).text != "true"_L1;
+    if (part == "hbaseDb"_L1 || part == "hdfsFs"_L1)
+        return !at(part).isThere;
+    return (place == "server.offset"_L1 && names.hasOffsetOption) ||
+           (part == "ha"_L1 && !isHaWorker) ||
+           (part == "spark"_L1 && !roles.testFlag(Role::Analyzer)); // (facts: spark, settings)
 }
 
 Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &profile)
 {
     PackFiles files(*opened.pack, profile);
     HomeReading home{readHome(files, profile)};
-    home.names.members.clear(); // there may be very many
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
     const Facts facts = FactsOfNodes(profile, {}, {}, home.names).of({});
     for (const EditTemplate &place : profile.places) {
         if (place.op.secret || place.op.at.contains("${item."_L1))
             continue;
-        const HomeValue value = files.value(place, facts);
-        home.values.insert(place.op.id, value);
+        home.values.insert(place.op.id, files.value(place, facts));
         if (!place.op.why.isEmpty() &&
             (place.path.endsWith("/carbon.xml"_L1) || place.path.endsWith("/axis2.xml"_L1)))
             findRepeated(files, place, home);
@@ -73,7 +70,7 @@ Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &pr
     }
     if (files.error())
         return tl::unexpected(*files.error());
-    home.toldRoles = rolesByOptions(files, home.snapshot);
+    home.endpoint = home.names.address + u':' + home.at(u"clustering.port"_s).text;
     home.survey = surveyPack(*opened.pack, profile);
     home.survey.path = opened.path;
     return home;

@@ -12,21 +12,20 @@ struct HomeReading : Home {
     qsizetype index = 0; ///< of its node in the plan
     QString id = {};
     QString path = {};
+    QString endpoint = {}; ///< as the others should list it
     const Snapshot *snapshot = nullptr;
-    QMap<QString, HomeValue> values = {}; ///< at the places of the profile, by their ids
-    QList<HomeValue> glued = {};          ///< keys of Spark's settings without a blank behind them
+    QHash<QString, HomeValue> values = {}; ///< at the places of the profile, by their ids
+    QList<HomeValue> glued = {};           ///< keys of Spark's settings without a blank behind them
     /// Elements that stand twice: the one that the product ignores, and the line that it uses.
     QList<std::pair<HomeValue, qint64>> repeated = {};
-    std::optional<Roles> toldRoles = {}; ///< by the server, its launcher or the last deployed plan
+    std::optional<Roles> toldRoles = {}; ///< by the last deployed plan, the server or its launcher
     Roles roles = {};
     bool rolesAreKnown = true; ///< else `roles` is what nothing speaks against
     PackSurvey survey = {};
 
     HomeValue at(const QString &place) const { return values.value(place); }
-    QString endpoint() const
-    {
-        return at(u"clustering.host"_s).text + u':' + at(u"clustering.port"_s).text;
-    }
+    QString key() const { return u"nodes/%1"_s.arg(index); }
+    bool lists(const QString &member) const { return names.members.contains(member); }
     /// Whether it does not read that place, since something else is off: that is one issue.
     bool ignores(const QString &place) const;
 };
@@ -35,7 +34,6 @@ struct HomeReading : Home {
 struct Observation {
     const HomeReading *home = nullptr;
     HomeValue value;
-    QString of = {}; ///< the datasource or store it belongs to; empty where there is just one
 };
 using Observations = QList<Observation>;
 
@@ -49,7 +47,7 @@ struct Fault {
 };
 
 /// What all steps of the import add to.
-struct Import : ImportedCluster {
+struct ImportNotes : ImportedCluster {
     const ProductProfile &profile;
     QList<HomeReading> homes = {};          ///< once they have roles, without the stock ones
     QMap<QString, Place> places = {};       ///< of the plan's values, by their keys
@@ -81,9 +79,6 @@ Fault embeddedFault(const HomeReading &home, const QString &source, bool isShare
 
 /// Reads one home; `index` is left open. Fails on a file that cannot be read.
 Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &profile);
-/// What the options of a server that runs tell, else those in its launcher (facts: launcher,
-/// flags).
-std::optional<Roles> rolesByOptions(PackFiles &files, const Snapshot *snapshot);
 /// Gives each home the id of its node: the nearest folder name, or that of its host, that tells the
 /// homes apart, else "node1" and so on. Ids are unique, and the same for the same folders.
 void nameNodes(QList<HomeReading> &homes);
@@ -91,15 +86,15 @@ void nameNodes(QList<HomeReading> &homes);
 /// which no home holds; options, the names of folders and what only some roles need tell most.
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
 /// Follows the edits of the profile backwards: each that writes a setting gives it to the plan.
-void takeSettings(Import &import);
+void takeSettings(ImportNotes &notes);
 /// Makes connections and databases of what most homes say of each purpose.
-void takeDatabases(Import &import);
+void takeDatabases(ImportNotes &notes);
 /// Checks who lists whom, and takes how the nodes find each other.
-void takeMembers(Import &import);
+void takeMembers(ImportNotes &notes);
 /// What keeps a home from its work and is no difference to the plan.
-void checkHomes(Import &import);
+void checkHomes(ImportNotes &notes);
 /// Compares the homes with what the plan would write there: a difference at a place with an `issue`
 /// is an error, all else a hint. What is an issue already is not told again.
-void findChanges(Import &import);
+void findChanges(ImportNotes &notes);
 
 } // namespace das

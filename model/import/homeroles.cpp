@@ -29,8 +29,7 @@ bool tellApart(const QStringList &names)
 
 std::optional<Roles> rolesByName(const QString &id)
 {
-    QString name = id.toLower();
-    name.replace("analyser"_L1, "analyzer"_L1);
+    const QString name = id.toLower().replace("analyser"_L1, "analyzer"_L1);
     Roles roles;
     for (const Role role : allRoles())
         roles.setFlag(role, name.contains(roleName(role)));
@@ -44,10 +43,11 @@ bool hasSparkSettings(const HomeReading &home)
     return home.at("spark.symbolicLink"_L1).isThere || (count.isThere && count.text != "1"_L1);
 }
 
-/// Also where a mode before it was left on, and counts.
+/// Also where a mode before it was left on, and counts. On Storm any node may receive.
 bool meansHa(const HomeReading &home)
 {
-    return home.isHaWorker || (home.at("ha.on"_L1).text == "true"_L1 && home.mode.text != "HA"_L1);
+    return home.isHaWorker || home.names.usesStorm ||
+           (home.at("ha.on"_L1).text == "true"_L1 && home.mode.text != "HA"_L1);
 }
 
 /// What the configuration of the homes speaks for: HA mode for a receiver, Spark settings for an
@@ -82,26 +82,27 @@ bool isPair(const QList<HomeReading> &homes)
                              (workers == 1 || std::ranges::all_of(homes, isTold))));
 }
 
-} // namespace
-
-std::optional<Roles> rolesByOptions(PackFiles &files, const Snapshot *snapshot)
+/// What the options of a server that runs tell, else those in its launcher. Of two with one name
+/// the last counts; none turns a dashboard off (facts: launcher, role options).
+std::optional<Roles> rolesByOptions(const HomeReading &home, const ProductProfile &profile)
 {
-    const bool isRunning = snapshot != nullptr && snapshot->isRunning;
-    const auto isOff = [&](const QString &option) {
-        // Of two with one name the last counts (facts: launcher, role options).
+    const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
+    Roles roles = kAllRoles;
+    for (const EditTemplate &place : profile.places) {
+        if (!place.op.id.startsWith("without."_L1))
+            continue;
+        QStringList values{home.at(place.op.id).text};
         if (isRunning)
-            return snapshot->options.lastIndexOf(option + u"=true"_s) >
-                   snapshot->options.lastIndexOf(option + u"=false"_s);
-        return files.javaOption(option).text == "true"_L1;
-    };
-    Roles roles;
-    roles.setFlag(Role::Receiver, !isOff(u"-DdisableEventSink"_s));
-    roles.setFlag(Role::Indexer, !isOff(u"-DdisableIndexing"_s));
-    roles.setFlag(Role::Analyzer, !isOff(u"-DdisableAnalyticsEngine"_s));
-    if ((roles | Role::Dashboard) == kAllRoles) // no option turns a dashboard off
-        return isRunning ? std::optional(kAllRoles) : std::nullopt;
+            values = QStringList{QString()} + home.snapshot->options.filter(place.op.at + u'=');
+        if (values.last().endsWith("true"_L1))
+            roles &= ~(*roleNamed(place.op.id.section(u'.', 1)) | Role::Dashboard);
+    }
+    if (roles == kAllRoles && !isRunning)
+        return std::nullopt;
     return roles == Roles() ? Roles(Role::Dashboard) : roles;
 }
+
+} // namespace
 
 void nameNodes(QList<HomeReading> &homes)
 {
@@ -109,9 +110,8 @@ void nameNodes(QList<HomeReading> &homes)
     for (const HomeReading &home : homes) {
         const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
         const auto folder = [&home](int from) { return home.path.section(u'/', -from, -from); };
-        const QStringList names{folder(1), host.section(u'.', 0, 0),
-                                folder(2), folder(3),
-                                folder(4), u"node%1"_s.arg(choices.first().size() + 1)};
+        QStringList names{folder(1), host.section(u'.', 0, 0), folder(2), folder(3), folder(4)};
+        names.append(u"node%1"_s.arg(choices.first().size() + 1));
         for (qsizetype i = 0; i < names.size(); ++i)
             choices[i].append(asId(names[i]));
     }
@@ -122,6 +122,8 @@ void nameNodes(QList<HomeReading> &homes)
 
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
 {
+    for (HomeReading &home : homes)
+        home.toldRoles = home.toldRoles ? home.toldRoles : rolesByOptions(home, profile);
     if (profile.patterns.contains(Pattern::MinimumHa) && isPair(homes)) {
         for (HomeReading &home : homes)
             home.roles = kAllRoles;
@@ -134,10 +136,10 @@ Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
     }
     guessRoles(homes);
     // No flag turns dashboards off: where no node is only for them, any serves.
-    const auto hasDashboard = [](const HomeReading &home) {
-        return home.roles.testFlag(Role::Dashboard);
-    };
-    if (std::ranges::none_of(homes, hasDashboard) && !homes.isEmpty() && homes.last().toldRoles)
+    Roles all;
+    for (const HomeReading &home : std::as_const(homes))
+        all |= home.roles;
+    if (!all.testFlag(Role::Dashboard) && !homes.isEmpty() && homes.last().toldRoles)
         homes.last().roles |= Role::Dashboard;
     const bool isOneEach = std::ranges::all_of(
         homes, [](const HomeReading &home) { return rolesOf(home.roles).size() == 1; });

@@ -12,172 +12,136 @@ namespace das {
 namespace {
 
 /// One that the plan cannot hold, such as a port that is not a number, is an issue.
-void take(Import &import, const QString &where, const HomeValue &found)
+void take(ImportNotes &notes, const QString &where, const HomeValue &found)
 {
-    import.places.insert(where, found.place);
-    const PlanValue like = *valueAt(import.plan, where);
+    notes.places.insert(where, found.place);
+    const PlanValue like = *valueAt(notes.plan, where);
     if (const QVariant value = valueOfText(found.text, like); value.isValid())
-        return setValueAt(import.plan, where, value);
+        return setValueAt(notes.plan, where, value);
     if (like.value.typeId() == QMetaType::Int) // no rule takes it: the usual one would be written
-        setValueAt(import.plan, where, -1);
-    import.issues.append(
+        setValueAt(notes.plan, where, -1);
+    notes.issues.append(
         {u"import.value"_s, Severity::Error, where,
          Text::tr("A plan cannot contain the value \"%1\"").arg(found.text),
          Text::tr("The product does not accept it either, or replaces it at the start."),
          Fix{Text::tr("Correct it there, or enter it in the plan")}, found.place});
 }
 
-void takeAgreed(Import &import, const QString &where, const Observations &seen, const QString &id,
-                const QString &what)
+void takeAgreed(ImportNotes &notes, const QString &where, const Observations &seen,
+                const QString &id, const QString &what)
 {
+    notes.list(what, seen, true);
     if (!seen.isEmpty())
-        take(import, where, import.agreeOn(seen, id, what, where));
+        take(notes, where, notes.agreeOn(seen, id, what, where));
+}
+
+void takeOfNodes(ImportNotes &notes, const QString &key, const QString &place)
+{
+    for (const Observation &each : notes.observe(place)) {
+        const QString where = each.home->key() + u'/' + key;
+        const std::optional<PlanValue> known = valueAt(notes.plan, where);
+        if (known && !notes.places.contains(where)) {
+            take(notes, where, each.value);
+            notes.list(Text::tr(known->setting->label), {each}, true);
+        }
+    }
 }
 
 /// An edit whose value is "${spark.masterCount}" tells the setting "spark/masterCount"; of several
-/// the first.
-void takeWritten(Import &import, const EditTemplate &edit)
+/// the first. Other places with a `what` are listed, and with an `issue` compared.
+void takePlace(ImportNotes &notes, const EditTemplate &place)
 {
     static const QRegularExpression setting(uR"(\A\$\{(\w+)\.(\w+)\}\z)"_s);
-    const QRegularExpressionMatch name = setting.match(edit.op.value);
+    const QRegularExpressionMatch name = setting.match(place.op.value);
     const QString key = name.captured(1) + u'/' + name.captured(2);
-    if (valueAt(import.plan, key) && !import.places.contains(key))
-        takeAgreed(import, key, import.observe(edit.op.id),
-                   edit.issue.isEmpty() ? u"import.setting"_s : edit.issue,
-                   edit.what.isEmpty() ? key : profileText(edit.what));
-    if (!key.startsWith("node/"_L1))
-        return;
-    for (const Observation &each : import.observe(edit.op.id)) {
-        const QString where = u"nodes/%1/%2"_s.arg(each.home->index).arg(name.captured(2));
-        if (const auto known = valueAt(import.plan, where);
-            known && !import.places.contains(where)) {
-            take(import, where, each.value);
-            import.list(Text::tr(known->setting->label), {each}, true);
-        }
-    }
-}
-
-void takeRead(Import &import, const EditTemplate &place)
-{
-    Observations seen = import.observe(place.op.id);
-    seen.removeIf([](const Observation &each) { return !each.value.isThere; });
+    const QString what = place.what.isEmpty() ? key : profileText(place.what);
+    const QString id = place.issue.isEmpty() ? u"import.setting"_s : place.issue;
+    if (key.startsWith("node/"_L1))
+        return takeOfNodes(notes, name.captured(2), place.op.id);
+    if (valueAt(notes.plan, key) && !notes.places.contains(key))
+        return takeAgreed(notes, key, notes.observe(place.op.id), id, what);
+    Observations seen = place.what.isEmpty() ? Observations() : notes.observe(place.op.id);
+    seen.removeIf([](const Observation &each) { return each.value.text.isEmpty(); });
+    notes.list(what, seen, !place.op.why.isEmpty(), place.op.preset.value_or(QString()));
     if (!place.issue.isEmpty())
-        import.agreeOn(seen, place.issue, place.op.at.section(u'/', -1));
-    else if (!place.what.isEmpty())
-        import.list(profileText(place.what), seen, false, place.op.preset.value_or(QString()));
+        notes.agreeOn(seen, id, what);
 }
 
 /// Those that no edit writes as they are.
-void takeKinds(Import &import)
+void takeKinds(ImportNotes &notes)
 {
-    Observations sync = import.observe(u"sync.enabled"_s);
-    if (!sync.isEmpty()) {
-        const QString key = u"deploymentSync/kind"_s;
-        const HomeValue isOn = import.agreeOn(
-            sync, u"import.sync"_s, Text::tr("the use of the deployment synchronizer"), key);
-        take(import, key, {kSyncWords[isOn.text == "true"_L1 ? 0 : 1].word, isOn.place});
-    }
-    // Any other word means the analyzers' own cluster (facts: spark, master setting).
-    Observations masters = import.observe(u"spark.master"_s);
-    for (Observation &each : masters) {
-        if (!isExternalSpark(each.value.text))
-            each.value.text.clear();
-    }
-    takeAgreed(import, u"spark/master"_s, masters, u"import.spark.external"_s,
+    const auto most = [&notes](const QString &place) { return majorityOf(notes.observe(place)); };
+    const HomeValue sync = most(u"sync.enabled"_s);
+    take(notes, u"deploymentSync/kind"_s,
+         {kSyncWords[sync.text == "true"_L1 ? 0 : 1].word, sync.place});
+    if (const HomeValue store = most(u"store.events.hbase"_s); store.isThere)
+        take(notes, u"eventStore/kind"_s, {kindOfStore(store.text), store.place});
+    const QString target = most(u"registry.mount.config.target"_s).text;
+    if (target != kConfigMount || !usualConfigPath(notes.plan.product).isEmpty())
+        notes.plan.registry.configPath = target;
+    const Observations kinds = notes.observe(u"registry.mount.governance.kind"_s) +
+                               notes.observe(u"registry.mount.config.kind"_s);
+    if (isUnanimous(kinds) && kinds.first().value.text == "virtual"_L1)
+        notes.plan.registry.mount = MountKind::Virtual;
+    Observations masters = notes.observe(u"spark.master"_s);
+    for (Observation &each : masters)
+        each.value.text = isExternalSpark(each.value.text) ? each.value.text : QString();
+    takeAgreed(notes, u"spark/master"_s, masters, u"import.spark.external"_s,
                Text::tr("the external Spark master"));
-    // Which passwords go into the vault depends on the plan, so any that is in it tells.
+}
+
+/// Which passwords go into the vault depends on the plan, so any that is in it tells.
+void takeOfSources(ImportNotes &notes)
+{
     Observations vaults;
-    for (const HomeReading &home : std::as_const(import.homes)) {
-        const auto aliased =
-            std::ranges::find_if_not(home.sources, &QString::isEmpty, &DataSource::alias);
-        const bool isUsed = aliased != home.sources.end();
-        if (!home.sources.isEmpty())
-            vaults.append(
-                {&home, {textOf(isUsed), (isUsed ? *aliased : home.sources.first()).place}});
-    }
-    takeAgreed(import, u"cluster/secureVault"_s, vaults, u"import.vault.use"_s,
-               Text::tr("the use of Secure Vault"));
-}
-
-void takeStores(Import &import)
-{
-    QMap<QString, Observations> stores;
     QMap<QString, Observations> pools;
-    for (const HomeReading &home : std::as_const(import.homes)) {
-        for (const Store &store : home.stores)
-            stores[store.name].append({&home, store.kind, store.name});
-        for (const DataSource &source : home.sources)
+    for (const HomeReading &home : std::as_const(notes.homes)) {
+        HomeValue isUsed{textOf(false), home.sources.value(0).place};
+        for (const DataSource &source : home.sources) {
             pools[source.name].append({&home, {source.pool.text.trimmed(), source.pool.place}});
-    }
-    const QString what = Text::tr("the kind of store");
-    const Observations events = stores.take(u"EVENT_STORE"_s);
-    takeAgreed(import, u"eventStore/kind"_s, events, u"import.store.kind"_s, what);
-    for (const Observations &seen : std::as_const(stores)) {
-        import.agreeOn(seen, u"import.store.kind"_s, what);
-        import.list(what, seen, false, majorityOf(events).text);
-    }
-    for (const auto &[name, seen] : pools.asKeyValueRange())
-        import.list(Text::tr("the largest pool of %1").arg(name), seen, false, u"50"_s);
-}
-
-/// Where the configuration registry lies, and how all mounts are made, where that is not as usual.
-void takeMounts(Import &import)
-{
-    QSet<QString> kinds;
-    for (const QString &path : {kGovernanceMount, kConfigMount}) {
-        Observations targets;
-        for (const HomeReading &home : std::as_const(import.homes)) {
-            if (const Mount mount = home.mountAt(path); mount.path.isThere) {
-                targets.append({&home, mount.target});
-                kinds.insert(mount.overwrite.text);
-            }
+            if (!source.alias.isEmpty())
+                isUsed = {textOf(true), source.place};
         }
-        const QString what = Text::tr("the target of %1").arg(path);
-        const QString target = import.agreeOn(targets, u"import.mount.target"_s, what).text;
-        import.list(what, targets, path == kConfigMount, path);
-        if (path == kConfigMount &&
-            (target != path || !usualConfigPath(import.plan.product).isEmpty()))
-            import.plan.registry.configPath = target;
+        vaults.append({&home, isUsed});
     }
-    if (kinds == QSet{u"virtual"_s})
-        import.plan.registry.mount = MountKind::Virtual;
+    takeAgreed(notes, u"cluster/secureVault"_s, vaults, u"import.vault.use"_s,
+               Text::tr("the use of Secure Vault"));
+    for (const auto &[name, seen] : pools.asKeyValueRange())
+        notes.list(Text::tr("the largest pool of %1").arg(name), seen, false, u"50"_s);
 }
 
 /// Exactly one node commits (facts: subversion, synchronizer).
-void takeCommitter(Import &import)
+void takeCommitter(ImportNotes &notes)
 {
-    QString &committer = import.plan.deploymentSync.autoCommitNode;
+    QString &committer = notes.plan.deploymentSync.autoCommitNode;
     const QString key = u"deploymentSync/autoCommitNode"_s;
-    for (const auto &[home, commits, of] : import.observe(u"sync.autoCommit"_s)) {
+    for (const auto &[home, commits] : notes.observe(u"sync.autoCommit"_s)) {
         if (commits.text == "true"_L1 && !committer.isEmpty())
-            import.add(*home, commits.place,
-                       {u"import.sync.commit"_s,
-                        Text::tr("%1 and %2 both commit").arg(home->id, committer),
-                        Text::tr("Two nodes that commit overwrite each other's artifacts."),
-                        Text::tr("Set AutoCommit to false on all but one")});
-        else if (commits.text == "true"_L1 || !import.places.contains(key))
-            take(import, key, {commits.text == "true"_L1 ? home->id : QString(), commits.place});
+            notes.add(*home, commits.place,
+                      {u"import.sync.commit"_s,
+                       Text::tr("%1 and %2 both commit").arg(home->id, committer),
+                       Text::tr("Two nodes that commit overwrite each other's artifacts."),
+                       Text::tr("Set AutoCommit to false on all but one")});
+        else if (commits.text == "true"_L1 || !notes.places.contains(key))
+            take(notes, key, {commits.text == "true"_L1 ? home->id : QString(), commits.place});
     }
 }
 
 } // namespace
 
-void takeSettings(Import &import)
+void takeSettings(ImportNotes &notes)
 {
-    const Facts product = flagFactsFor(import.profile, {}, {});
-    for (const EditTemplate &place : import.profile.places) {
-        if (place.op.why.isEmpty())
-            takeRead(import, place);
-        else if (product.hold(place.when.split(u' ').filter(u"product."_s).join(u' ')))
-            takeWritten(import, place);
+    const Facts product = flagFactsFor(notes.profile, {}, {});
+    for (const EditTemplate &place : notes.profile.places) {
+        if (product.hold(place.when.split(u' ').filter(u"product."_s).join(u' ')))
+            takePlace(notes, place);
     }
-    takeKinds(import);
-    takeStores(import);
-    takeMounts(import);
-    takeCommitter(import);
-    for (const HomeReading &home : std::as_const(import.homes)) {
-        NodePlan &node = import.plan.nodes[home.index];
-        if (node.heapSize == import.profile.traits.heapSize || megabytesOf(node.heapSize) < 256)
+    takeKinds(notes);
+    takeOfSources(notes);
+    takeCommitter(notes);
+    for (const HomeReading &home : std::as_const(notes.homes)) {
+        NodePlan &node = notes.plan.nodes[home.index];
+        if (node.heapSize == notes.profile.traits.heapSize || megabytesOf(node.heapSize) < 256)
             node.heapSize.clear(); // nobody chose it, or it is less than a plan may have
         // Until it starts, only HA mode tells how the others find it.
         if (home.names.hasAddressOfStart && home.isHaWorker)

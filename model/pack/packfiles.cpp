@@ -1,7 +1,6 @@
 #include "pack/packfiles.h"
 
 #include "document/propertiesedit.h"
-#include "profile/expand.h"
 
 #include <algorithm>
 
@@ -85,12 +84,6 @@ HomeValue PackElement::value(const QString &path) const
                                    : HomeValue{.place = one.place()};
 }
 
-PackFiles::PackFiles(const PackSource &pack, const ProductProfile &profile)
-    : m_pack(pack),
-      m_profile(profile)
-{
-}
-
 HomeValue PackFiles::value(const EditTemplate &place, const Facts &facts)
 {
     const PackDocument &file = document(place.path, place.kind, place.isOptional);
@@ -110,14 +103,6 @@ HomeValue PackFiles::value(const QString &id)
     const auto found = std::ranges::find_if(
         m_profile.places, [&id](const EditTemplate &place) { return place.op.id == id; });
     return found == m_profile.places.end() ? HomeValue() : value(*found);
-}
-
-HomeValue PackFiles::javaOption(const QString &option)
-{
-    EditOp op;
-    op.verb = EditVerb::JavaOption;
-    op.at = option;
-    return valueInScript(document(m_profile.launcher, DocumentKind::Shell, true), op);
 }
 
 PackElement PackFiles::xml(const QString &file)

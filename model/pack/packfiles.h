@@ -40,13 +40,15 @@ struct PackElement {
 /// Reads the files of a pack or home as the product does, each when it is first asked for.
 class PackFiles {
 public:
-    PackFiles(const PackSource &pack, const ProductProfile &profile);
+    PackFiles(const PackSource &pack, const ProductProfile &profile)
+        : m_pack(pack),
+          m_profile(profile)
+    {
+    }
 
     /// What stands at a place of the profile; `facts` fill in the names on the way there.
     HomeValue value(const EditTemplate &place, const Facts &facts = {});
     HomeValue value(const QString &id);
-    /// Of the launcher's java command: "-Xmx", "-Dname".
-    HomeValue javaOption(const QString &option);
     /// `file`: below the folder of the configuration.
     PackElement xml(const QString &file);
     /// `path`: below the home.

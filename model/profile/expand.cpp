@@ -1,4 +1,4 @@
-#include "profile/expand.h"
+#include "profile/facts.h"
 
 namespace das {
 

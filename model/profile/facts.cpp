@@ -1,7 +1,6 @@
 #include "profile/facts.h"
 
 #include "plan/planvalues.h"
-#include "profile/databasefacts.h"
 #include "profile/startline.h"
 
 #include <QFileInfo>
@@ -36,7 +35,7 @@ bool isWellKnown(const ClusterPlan &plan, const NodePlan &node)
 }
 
 /// Whether a home lists all that it has to, and nobody whom the plan does not know.
-bool listsMembers(const ClusterPlan &plan, const NodePlan &own, QSet<QString> listed)
+bool listsMembers(const ClusterPlan &plan, const NodePlan &own, QHash<QString, qint64> listed)
 {
     const auto isListed = [&](const NodePlan &node) {
         return listed.remove(node.endpoint()) || !isWellKnown(plan, node) || node.id == own.id;
@@ -179,10 +178,8 @@ FactsOfNodes::FactsOfNodes(const ProductProfile &profile, const ClusterPlan &pla
     m_shared.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
     m_shared.texts[u"product.singleMode"_s] = profile.traits.singleMode;
-    const QString own =
-        names.sparkMaster.isEmpty() ? profile.traits.sparkMaster : names.sparkMaster;
     m_shared.texts[u"spark.effectiveMaster"_s] =
-        plan.spark.master.isEmpty() ? own : plan.spark.master;
+        plan.spark.master.isEmpty() ? names.sparkMaster : plan.spark.master;
     for (const NodePlan &node : plan.nodes)
         m_members.append({{u"item.ip"_s, node.ip}, {u"item.port"_s, QString::number(node.port)}});
 }

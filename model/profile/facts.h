@@ -1,9 +1,7 @@
 #pragma once
 
-#include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/homenames.h"
-#include "profile/productprofile.h"
 
 namespace das {
 
@@ -49,5 +47,25 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
 
 /// An example with all names, and an item in each list, for checking profiles.
 const Facts &everyFact();
+
+/// The names in the ${name} placeholders of `text`.
+QStringList placeholdersIn(const QString &text);
+
+/// `text` with the facts in place of their names.
+QString filledIn(const QString &text, const Facts &facts);
+
+/// The edits of `file` that apply under `facts`, placeholders filled in. In XML fragments the
+/// values are escaped for XML; elsewhere they stay plain, since the editor of the file's kind
+/// escapes them.
+QList<EditOp> expand(const FileTemplate &file, const Facts &facts);
+
+/// Adds what profiles may say of each datasource, by purpose ("users.url", "users.isPlanned"), and
+/// of the registries that are mounted. The other flags are there already.
+void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
+                      const Secrets &secrets, const HomeNames &names);
+
+/// In a plan with Secure Vault, the files whose passwords stay plain text on analyzers: Spark's
+/// executors read them without the vault (facts: vault, spark).
+QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

@@ -31,15 +31,15 @@ struct HomeNames {
     QList<SourceName> ownSources;      ///< of the administrator, for no purpose of a plan
     QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s; ///< of the events
     QString hdfsSource = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
-    InstanceName registry;         ///< behind /_system/governance
-    InstanceName configRegistry;   ///< behind /_system/config, where that is another database
-    QString configMountInstance;   ///< what mounts /_system/config from the same database
-    QSet<QString> settledStores;   ///< record stores beside EVENT_STORE that lie where all see them
-    QString address;               ///< that it announces
-    QSet<QString> members;         ///< well-known members, "host:port"
-    QStringList modesBeforeHa;     ///< of the event processor, enabled and in front of HA
-    bool findsMembers = false;     ///< clustering is on, or it has a way of its own
-    bool isVaultEncrypted = false; ///< ciphertool.sh has run
+    InstanceName registry;       ///< behind /_system/governance
+    InstanceName configRegistry; ///< behind /_system/config, where that is another database
+    QString configMountInstance; ///< what mounts /_system/config from the same database
+    QSet<QString> settledStores; ///< record stores beside EVENT_STORE that lie where all see them
+    QString address;             ///< that it announces
+    QHash<QString, qint64> members; ///< well-known ones, "host:port", with their lines
+    QStringList modesBeforeHa;      ///< of the event processor, enabled and in front of HA
+    bool findsMembers = false;      ///< clustering is on, or it has a way of its own
+    bool isVaultEncrypted = false;  ///< ciphertool.sh has run
     bool hasSvnAlias = false;
     int taskServerCount = -1; ///< -1: none stands there
     // Of homes that are in a cluster already:
@@ -48,7 +48,7 @@ struct HomeNames {
     bool hasOffsetOption = false;   ///< -DportOffset in the launcher overrides carbon.xml
     bool isInHa = false;            ///< whose presentation port nobody opens
     bool isPresenter = false;       ///< in HA mode, but no worker (facts: event processing, modes)
-    QString sparkMaster; ///< "local" serves as well as "carbon" there; empty: the version's
+    QString sparkMaster;            ///< "local" serves as well as "carbon" there
 };
 
 /// Those of a stock pack, and of what is added to one.

@@ -24,8 +24,9 @@ struct EditTemplate {
     /// What every stock pack has there, if anything; * stands for any end (facts: files, original
     /// settings).
     std::optional<QString> stock;
-    QString issue; ///< id of the error of a home that differs; empty: the home works as it is
-    QString what;  ///< "the cluster domain": what a value is called that homes have in common
+    QString
+        issue; ///< id of the error of a home that differs from the plan, or with `what` from others
+    QString what; ///< "the cluster domain": what a value is called that homes have in common
 };
 
 struct FileTemplate {

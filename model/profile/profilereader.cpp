@@ -1,7 +1,6 @@
 #include "profile/profilereader.h"
 
 #include "document/xmlpath.h"
-#include "profile/expand.h"
 #include "profile/facts.h"
 
 #include <QSet>
@@ -259,6 +258,11 @@ private:
         EditTemplate place = placeOf(values);
         place.path = m_profile.configuration + u'/' + values[u"file"_s];
         place.isOptional = toBool(values[u"optional"_s]);
+        if (values[u"file"_s] == "${product.launcher}"_L1) { // an option of its java command
+            place.path = m_profile.launcher;
+            place.kind = DocumentKind::Shell;
+            place.op.verb = EditVerb::JavaOption;
+        }
         checkPaths(place.kind, place.op);
         m_profile.places.append(place);
         m_xml.skipCurrentElement();

@@ -63,7 +63,7 @@ struct ClusterPlace {
     QString domain;
     QString host;
     QString port;
-    QList<HomeValue> members;
+    QStringList members;
 };
 
 ClusterPlace membershipOf(const Snapshot &snapshot)
@@ -77,9 +77,11 @@ ClusterPlace membershipOf(const Snapshot &snapshot)
         return {}; // the import will say why
     PackFiles files(snapshot, *profile);
     const Home home = readHome(files, *profile);
+    QStringList members = home.isClustered ? home.names.members.keys() : QStringList();
+    members.sort();
     return {files.value(u"clustering.domain"_s).text.trimmed(),
             files.value(u"clustering.host"_s).text, files.value(u"clustering.port"_s).text,
-            home.isClustered ? home.members : QList<HomeValue>()};
+            members};
 }
 
 /// Leaves out the servers of other clusters on that host. A member may have a wrong address.
@@ -253,11 +255,11 @@ void RemoteImport::findMembers()
         u"\\A(?!127\\.|localhost:)(%1):(\\d+)\\z"_s.arg(kHostPattern));
     QStringList names;
     for (const Snapshot &snapshot : std::as_const(m_snapshots)) {
-        for (const HomeValue &member : membershipOf(snapshot).members) {
-            const QRegularExpressionMatch parts = endpoint.match(member.text);
-            if (!parts.hasMatch() || m_seen.contains(member.text))
+        for (const QString &member : membershipOf(snapshot).members) {
+            const QRegularExpressionMatch parts = endpoint.match(member);
+            if (!parts.hasMatch() || m_seen.contains(member))
                 continue;
-            m_seen.append(member.text);
+            m_seen.append(member);
             if (!names.contains(parts.captured(1))) {
                 names.append(parts.captured(1));
                 m_waiting.append({m_user, names.last()});

@@ -1,4 +1,4 @@
-#include "profile/databasefacts.h"
+#include "profile/facts.h"
 #include "support/text.h"
 #include "validate/rules.h"
 #include "validate/ruletools.h"

@@ -185,11 +185,12 @@ private slots:
     {
         m->changes.files.first().mode = 0600;
         m->unpack();
+        QVERIFY(QFile::setPermissions(m->home + u'/' + m->config, kPublicFile));
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(modeOf(m->home + u'/' + m->config), 0600U);
         QCOMPARE(modeOf(m->home + u'/' + m->launcher), 0755U);
         QCOMPARE(rollback().exitCode, 0);
-        QCOMPARE(modeOf(m->home + u'/' + m->config), 0640U);
+        QCOMPARE(modeOf(m->home + u'/' + m->config), 0644U);
     }
 
     void refusal_names_the_file_and_touches_nothing_data()

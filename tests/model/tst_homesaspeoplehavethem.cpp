@@ -456,7 +456,7 @@ private slots:
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
                    u"<shardCount>8"_s);
         QCOMPARE(textsOf(*importHomes(homes.opened), Severity::Error),
-                 {uR"(import.index: node2: shardCount is "8", but "6" on node1)"_s});
+                 {uR"(import.index: node2: the number of shards is "8", but "6" on node1)"_s});
     }
 
     void an_offset_from_a_system_property_does_not_become_0()

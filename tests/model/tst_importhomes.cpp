@@ -272,8 +272,7 @@ private slots:
             u"hdfs://das300-hdfs-master:9001"_s, u"import.hdfs.url"_s);
         row("provider in a comment", kAnalyzer2, kSources,
             u"<provider>org\\.wso2\\.carbon\\.datasource\\.reader\\.hadoop\\.HBaseDataSourceReader</provider>"_s,
-            u"<!-- -->"_s, u"import.provider.missing"_s,
-            u"(?<!--)<datasource>\\s*<name>WSO2_ANALYTICS_RS_DB_HBASE"_s);
+            u"<!-- -->"_s, u"import.provider.missing"_s, u"<providers>"_s);
         row("receiver without HA", kReceiver2, kModes, u"name=\"HA\" enable=\"true\""_s,
             u"name=\"HA\" enable=\"false\""_s, u"import.ha.off"_s);
         row("HA address", kReceiver2, kModes, u"<hostName>192\\.168\\.48\\.21<"_s,
@@ -350,6 +349,7 @@ private slots:
                 left.append(words.join(u" | "_s));
         }
         const QStringList expected{
+            u"the number of shards | 6 | all 7 | analytics-config.xml"_s,
             u"the keystore | orders.jks | receiver1, analyzer2 | carbon.xml"_s,
             u"the largest pool of WSO2_CARBON_DB | 200 | all 7 | master-datasources.xml"_s,
             u"the largest pool of WSO2_DAS_REG | 200 | all 7 | master-datasources.xml"_s,

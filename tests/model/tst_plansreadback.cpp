@@ -315,6 +315,8 @@ private slots:
                     << profile.id << first + i;
         QTest::newRow("own registries with another driver class than the first connection")
             << u"wso2am-analytics-2.1.0"_s << 202179U;
+        QTest::newRow("own registries with a driver class that no shared database has")
+            << u"wso2is-analytics-5.2.0"_s << 2001U;
     }
 
     void random_plans_come_back()

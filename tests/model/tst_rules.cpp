@@ -243,7 +243,10 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     ipv6("connections/main/host", u"2001:db8::5"_s);
     ipv6("connections/main/host", u"db1, [2001:db8:0:1:2:3:4:5]:3307"_s);
     ipv6("connections/main/host", u"::1"_s);
-    ipv6("connections/main/url", u"jdbc:oracle:thin:@2001:db8::5:1521:das"_s);
+    row("error address.ipv6 connections/main/url", [](ClusterPlan &p) {
+        p.connection().host.clear();
+        p.connection().url = u"jdbc:oracle:thin:@2001:db8::5:1521:das"_s;
+    });
     ipv6("databases/users/url", u"jdbc:mysql://[2001:db8::5]/userdb"_s);
     ipv6("eventStore/zookeeperQuorum", u"2001:db8::5"_s);
     ipv6("eventStore/hbaseMaster", u"[2001:db8::5]:60000"_s);
@@ -381,6 +384,7 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         p.connection().urlOptions.clear();
     });
     row("hint database.unsupported connections/main/type", [](ClusterPlan &p) {
+        p.connection().host.clear();
         p.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
         p.connection().driverClass = u"com.ibm.db2.jcc.DB2Driver"_s;
         p.connection().driverJar.clear();

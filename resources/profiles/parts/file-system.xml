@@ -3,7 +3,7 @@
     <file path="${product.configuration}/datasources/analytics-datasources.xml" kind="xml">
         <uncomment id="hdfs.provider" at="/datasources-configuration/providers/provider[.='org.wso2.carbon.datasource.reader.hadoop.HDFSDataSourceReader']"
                    value="org.wso2.carbon.datasource.reader.hadoop.HDFSDataSourceReader"
-                   when="eventStore.isHBase fileSystem.isOpen" why="Loads the HDFS datasource"/>
+                   when="eventStore.isHBase fileSystem.isOpen" why="Loads the HDFS datasource" issue="import.provider.missing"/>
         <ensure id="hdfsFs" once="true" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${hbase.source}']"
                 when="eventStore.isHBase fileSystem.isOpen" why="The index data in HDFS">
@@ -43,7 +43,7 @@
     <file path="${product.configuration}/analytics/analytics-config.xml" kind="xml">
         <set id="fileSystem.hdfs" at="/analytics-dataservice-configuration/analytics-file-system/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HDFSAnalyticsFileSystem" when="eventStore.isHBase fileSystem.isOpen"
-             why="The index data is in HDFS"/>
+             why="The index data is in HDFS" issue="import.store.kind" what="the kind of store"/>
         <set id="fileSystem.hdfs.dataSource" at="/analytics-dataservice-configuration/analytics-file-system/properties/property[@name='datasource']"
              value="${hdfs.source}" when="eventStore.isHBase fileSystem.isOpen" why="The HDFS datasource"/>
         <set id="fileSystem.mysql" at="/analytics-dataservice-configuration/analytics-file-system/implementation"

@@ -1,5 +1,5 @@
 <!-- Places that plans do not write, and that tell what a home is. Files are named below the folder of the configuration.
-     With an `issue`, all homes must have the same there; with a `what`, the import lists a value that is not the `default`. -->
+     The import lists those with a `what`, unless they have the `default`; with an `issue` too, all homes must have the same. -->
 <part>
     <read id="membership.scheme" file="axis2/axis2.xml" at="/axisconfig/clustering/parameter[@name='membershipScheme']"
           default="wka" what="the membership scheme"/>
@@ -10,11 +10,13 @@
           at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='datasource']"/>
     <read id="quorum.enabled" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/static-quorum/@enabled"/>
     <read id="index.shardCount" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/shardCount"
-          trimmed="true" issue="import.index"/>
+          trimmed="true" issue="import.index" what="the number of shards"/>
     <read id="index.indexReplicationFactor" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/indexReplicationFactor"
-          trimmed="true" issue="import.index"/>
+          trimmed="true" issue="import.index" what="the number of replicas"/>
     <read id="registry.own" file="registry.xml" at="/wso2registry/currentDBConfig"/>
     <read id="registry.governance.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/instanceId"/>
+    <read id="registry.governance.target" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/targetPath"
+          default="/_system/governance" issue="import.mount.target" what="the target of the mount"/>
     <read id="registry.config.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/config']/instanceId"/>
     <read id="users.store" file="user-mgt.xml" at="/UserManager/Realm/UserStoreManager/@class"
           default="org.wso2.carbon.user.core.jdbc.JDBCUserStoreManager" what="the user store"/>
@@ -34,4 +36,7 @@
     <read id="mail.host" file="output-event-adapters.xml"
           at="/outputEventAdaptersConfig/adapterConfig[@type='email']/property[@key='mail.smtp.host']"
           optional="true" default="smtp.gmail.com" what="the mail server"/>
+    <read id="without.receiver" file="${product.launcher}" at="-DdisableEventSink" optional="true"/>
+    <read id="without.indexer" file="${product.launcher}" at="-DdisableIndexing" optional="true"/>
+    <read id="without.analyzer" file="${product.launcher}" at="-DdisableAnalyticsEngine" optional="true"/>
 </part>

@@ -25,7 +25,7 @@
              value="${eventStore.validationQuery}" when="eventStore.needsQuery eventStore.isPlanned eventStore.isDatabase" why="Test query for this type of database"/>
         <uncomment id="hbase.provider" at="/datasources-configuration/providers/provider[.='org.wso2.carbon.datasource.reader.hadoop.HBaseDataSourceReader']"
                    value="org.wso2.carbon.datasource.reader.hadoop.HBaseDataSourceReader"
-                   when="eventStore.isHBase" why="Loads the HBase datasource"/>
+                   when="eventStore.isHBase" why="Loads the HBase datasource" issue="import.provider.missing"/>
         <ensure id="hbaseDb" once="true" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']"
                 after="/datasources-configuration/datasources/datasource[name='${processedData.source}']"
                 when="eventStore.isHBase" why="HBase, through its ZooKeeper quorum">
@@ -65,7 +65,8 @@
         <set id="store.events.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
              when="eventStore.isHBase" why="EVENT_STORE is in HBase"
-             stock="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"/>
+             stock="org.wso2.carbon.analytics.datasource.rdbms.RDBMSAnalyticsRecordStore"
+             issue="import.store.kind" what="the kind of store"/>
         <set id="store.events.hbase.dataSource"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE']/properties/property[@name='datasource']"
              value="${hbase.source}" when="eventStore.isHBase" why="The HBase datasource"/>
@@ -77,7 +78,8 @@
              value="${eventStore.source}" when="eventStore.isDatabase" why="The event store's datasource"/>
         <set id="store.eventsWo.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
-             when="eventsWo.isOpen eventStore.isHBase product.hasWriteOptimizedStore" why="EVENT_STORE_WO is in HBase"/>
+             when="eventsWo.isOpen eventStore.isHBase product.hasWriteOptimizedStore" why="EVENT_STORE_WO is in HBase"
+             issue="import.store.kind" what="the kind of store"/>
         <set id="store.eventsWo.hbase.dataSource"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='EVENT_STORE_WO']/properties/property[@name='datasource']"
              value="${hbase.source}" when="eventsWo.isOpen eventStore.isHBase product.hasWriteOptimizedStore" why="The HBase datasource"/>
@@ -89,7 +91,8 @@
              value="${eventStore.source}" when="eventsWo.isOpen eventStore.isDatabase product.hasWriteOptimizedStore" why="The event store's datasource"/>
         <set id="store.indexStaging.hbase" at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/implementation"
              value="org.wso2.carbon.analytics.datasource.hbase.HBaseAnalyticsRecordStore"
-             when="indexStaging.isOpen eventStore.isHBase product.hasFileSystem" why="INDEX_STAGING_STORE is in HBase"/>
+             when="indexStaging.isOpen eventStore.isHBase product.hasFileSystem" why="INDEX_STAGING_STORE is in HBase"
+             issue="import.store.kind" what="the kind of store"/>
         <set id="store.indexStaging.hbase.dataSource"
              at="/analytics-dataservice-configuration/analytics-record-store[@name='INDEX_STAGING_STORE']/properties/property[@name='datasource']"
              value="${hbase.source}" when="indexStaging.isOpen eventStore.isHBase product.hasFileSystem" why="The HBase datasource"/>

@@ -214,7 +214,8 @@
         <set id="registry.mount.config.instance" at="/wso2registry/mount[@path='/_system/config']/instanceId"
              value="${configMount.instance}" when="registry.isPlanned" why="The database of the config registry"/>
         <set id="registry.mount.config.target" at="/wso2registry/mount[@path='/_system/config']/targetPath"
-             value="${configMount.target}" when="registry.isPlanned registry.hasConfigPath" why="The path of the config registry"/>
+             value="${configMount.target}" when="registry.isPlanned registry.hasConfigPath" why="The path of the config registry"
+             issue="import.mount.target" what="the target of the mount"/>
         <set id="registry.mount.config.kind" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"
              stock=""/>

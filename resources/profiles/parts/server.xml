@@ -6,7 +6,8 @@
         <uncomment id="server.offset" at="/Server/Ports/Offset" value="${node.portOffset}" default="0" when="!node.hasOffsetOption"
              why="Port offset, for several nodes on one host" stock="${node.portOffset}"/>
         <uncomment id="sync.enabled" at="/Server/DeploymentSynchronizer/Enabled" value="${sync.enabled}" default="false"
-             why="Turns the deployment synchronizer on or off" stock="false"/>
+             why="Turns the deployment synchronizer on or off" stock="false"
+                   issue="import.sync" what="the use of the deployment synchronizer"/>
         <uncomment id="sync.autoCommit" at="/Server/DeploymentSynchronizer/AutoCommit" value="${sync.autoCommit}" default="false"
              why="Only one node commits"/>
         <uncomment id="sync.autoCheckout" at="/Server/DeploymentSynchronizer/AutoCheckout" value="true" when="sync.isSvn"
