@@ -7,7 +7,7 @@ function mark(value,    lines, count, i, out) {
         return value # of every pack: `check` warns of them
     if (value == "password" && has_aliases)
         return value # it stands in for one in Secure Vault
-    if (value ~ /^[$][{][A-Za-z0-9_.]+[}]$/)
+    if (value ~ /^[$][{](env:|sys:)?[A-Za-z0-9_.-]+[}]$/)
         return value # the product fills it in
     count = split(value, lines, "\n")
     for (i = 1; i <= count; i++) {
@@ -65,8 +65,9 @@ function measure(kind, lead, rest,    end) {
         if (match(rest, /^[^\n]*password-(tmp|persist)/) && match(substr(rest, 1, RLENGTH), /.*[>|]/))
             size = RLENGTH - 1 # that of the keystore, for Secure Vault
     } else if (kind == "client") {
-        if (match(text, /^[^\n]*[ \t]-p[^ \t\r\n]/) && (skip = RLENGTH - 1)) # in its own case: -P is the port
-            size = match(substr(text, RLENGTH), /[ \t\r\n]/) - 1
+        end = index(text, "\n") - 1
+        if (match(substr(text, 1, end), /[ \t]-p[^ \t\r]/)) # in its own case: -P is the port
+            size = end - (skip = RSTART + 2)
     } else if (kind == "comment" || kind == "remark") {
         end = match(rest, kind == "remark" ? "\n" : "-->|<|>")
         if (match(substr(rest, 1, end - 1), /password|passwd|passphrase|pwd/)) {
@@ -129,7 +130,7 @@ function hidden(whole,    end, word, gap, quote, rest) {
         hide("[$][{]" word ":?[=-]", "^[^}\n]+")
         hide("[ \t]--?[a-z]*pass(word)?[ \t]+", "^[^ \t\r\n]+")
         hide("mysql(admin|dump)?", "client")
-        hide("[ \t](-u|--user)[ \t=]*[^ \t\r\n:$]+:", "^[^ \t\r\n\"\047]+")
+        hide("[ \t](-u|--user)[ \t=]*[^ \t\r\n:$]+:", "^[^\r\n]+")
         hide("(echo|printf)[ \t]", "echo")
         hide("\n[ \t#!]*(export[ \t]+)?([a-z_][a-z0-9_.-]*)?" end "([ \t]*[=:][ \t]*|[ \t]+)", "line")
         hide("\n[ \t]*#+[ \t]", "remark")

@@ -219,7 +219,7 @@ private slots:
               "# the old password: Qq", "echo 'Qq>Zz' > $CARBON_HOME/password-tmp",
               "A=\"-Da.keyStorePassword=\\\"Qq\\\"\"", "export A=1 DB_PASSWORD=Qq && PASS='Zz'",
               "until mysql -h db -pQq -P3306 -e 'SELECT 1'; do :; done",
-              "curl -s -u 'a:Qq' b --user c:Zz"})
+              "mysql -p'Qq Zz' && mkdir -pv a", "curl -s -u a:\"Qq\" b --user c:Zz"})
             row("bin/wso2server.sh", text);
         row("repository/conf/security/cipher-text.properties",
             "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
