@@ -7894,6 +7894,10 @@
         <source>Change the host in those URLs</source>
         <translation>غيّر المضيف في تلك العناوين</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>قيمة -Xms هنا ليست رقمًا؛ غيّر حجم الكومة في هذا الملف</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

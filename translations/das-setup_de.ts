@@ -7826,6 +7826,10 @@
         <source>Change the host in those URLs</source>
         <translation>Ändern Sie den Host in diesen URLs</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>-Xms ist hier keine Zahl; ändern Sie die Heap-Größe in dieser Datei</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

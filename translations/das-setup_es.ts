@@ -7826,6 +7826,10 @@
         <source>Change the host in those URLs</source>
         <translation>Cambie el host en esas URL</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>-Xms no es un número aquí; cambie el tamaño del heap en este archivo</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7826,6 +7826,10 @@
         <source>Change the host in those URLs</source>
         <translation>Modifiez l’hôte dans ces URL</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>-Xms n’est pas un nombre ici ; modifiez la taille du tas dans ce fichier</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

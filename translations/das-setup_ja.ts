@@ -7809,6 +7809,10 @@
         <source>Change the host in those URLs</source>
         <translation>それらの URL のホストを変更してください</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>ここの -Xms は数値ではありません。ヒープサイズはこのファイルで変更してください</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7826,6 +7826,10 @@
         <source>Change the host in those URLs</source>
         <translation>Altere o host nessas URLs</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>-Xms não é um número aqui; altere o tamanho do heap neste arquivo</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

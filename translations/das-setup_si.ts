@@ -7826,6 +7826,10 @@
         <source>Change the host in those URLs</source>
         <translation>එම URL වල ධාරකය වෙනස් කරන්න</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>මෙහි -Xms සංඛ්‍යාවක් නොවේ; මෙම ගොනුවේ heap ප්‍රමාණය වෙනස් කරන්න</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

@@ -7826,6 +7826,10 @@
         <source>Change the host in those URLs</source>
         <translation>அந்த URL-களில் ஹோஸ்டை மாற்றவும்</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>இங்கு -Xms எண் அல்ல; இந்தக் கோப்பில் heap அளவை மாற்றவும்</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

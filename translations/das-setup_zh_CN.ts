@@ -7809,6 +7809,10 @@
         <source>Change the host in those URLs</source>
         <translation>请更改这些 URL 中的主机</translation>
     </message>
+    <message>
+        <source>-Xms is not a number here; change the heap size in this file</source>
+        <translation>此处的 -Xms 不是数字；请在此文件中更改堆大小</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>

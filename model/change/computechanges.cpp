@@ -146,7 +146,10 @@ Result<> checkSharedSources(const Facts &facts, const HomeNames &names)
             continue;
         const QString other = purposes.value(source.name, purpose);
         purposes.insert(source.name, purpose);
-        for (const QString &part : {u".url"_s, u".user"_s}) {
+        QStringList parts{u".url"_s, u".user"_s};
+        if (facts.hold(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, other)))
+            parts.append(u".plainPassword"_s);
+        for (const QString &part : std::as_const(parts)) {
             if (facts.texts.value(purpose + part) != facts.texts.value(other + part))
                 return failAt(
                     u"databases/%1/name"_s.arg(purpose),

@@ -242,6 +242,13 @@ Result<QList<TextEdit>> planHeapSize(const SourceText &source, const EditOp &op)
     if (megabytesOf(op.value) == 0)
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
     const std::optional<TextSpan> least = heapValue(source, *command, u"-Xms"_s);
+    for (const ShellWord &word : least ? QList<ShellWord>() : command->options) {
+        if (source.text()
+                .sliced(word.span.begin)
+                .startsWith(u"-Xms")) // Java may not start with less
+            return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),
+                        source.file(), source.lineAt(word.span.begin));
+    }
     if (megabytesOf(textAt(source, least)) > megabytesOf(op.value))
         return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
                         .arg(u"-Xms"_s + textAt(source, least)),

@@ -21,7 +21,7 @@ bool isPlain(const QString &name)
 
 void readSources(PackFiles &files, Home &home)
 {
-    static const QRegularExpression variable(uR"(\A\$\{[\w.:-]+\}\z)"_s);
+    static const QRegularExpression variable(uR"(\A\$\{(env:|sys:)?[\w.-]+\}\z)"_s);
     for (const QString &file : files.dataSourceFiles()) {
         for (const PackElement &element :
              files.xml(file).all(u"/datasources-configuration/datasources/datasource"_s)) {
@@ -255,7 +255,8 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)
         home.names.sparkMaster = u"local"_s;
-    home.names.hasOffsetOption = files.value(u"launcher.offset"_s).isThere;
+    const QString offset = files.value(u"launcher.offset"_s).text;
+    home.names.hasOffsetOption = offset == QString::number(offset.toInt());
     home.names.hasSvnAlias = files.value(u"vault.sync"_s).isThere;
     const QString vault = profile.configuration + u"/security/cipher-text.properties"_s;
     const PackDocument &texts = files.document(vault, DocumentKind::CipherText, true);

@@ -40,7 +40,7 @@ Fault changeAt(const EditTemplate &place, const HomeReading &home, const QString
     if (!place.issue.isEmpty() && place.what.isEmpty() && !isGuess)
         return {place.issue,
                 present.isEmpty()
-                    ? Text::tr("%1 has no %2").arg(home.id, wanted)
+                    ? Text::tr("%1 has no %2").arg(home.id, place.op.at.section(u'/', -1))
                     : Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, present, wanted),
                 why + u'.', Text::tr("Set \"%1\" there").arg(wanted)};
     return {u"import.change"_s,

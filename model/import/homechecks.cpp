@@ -9,7 +9,7 @@ namespace das {
 
 namespace {
 
-/// What the product does not read as it was meant.
+/// What the product does not read as it was meant (facts: files, datasource files).
 void checkFiles(ImportNotes &notes, const HomeReading &home)
 {
     for (const QString &path : home.survey.missing)
@@ -32,7 +32,6 @@ void checkFiles(ImportNotes &notes, const HomeReading &home)
                    Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
                    Text::tr("The server ignores the line."),
                    Text::tr("Add a space after %1").arg(key.text)});
-    // (facts: files, datasource files)
     for (const DataSource &source : home.sources) {
         const DataSource *first = home.sourceBy(&SourceName::name, source.name);
         if (first != &source && first != nullptr)
@@ -88,7 +87,6 @@ void checkReferences(ImportNotes &notes, const HomeReading &home)
 /// stores).
 void checkStores(ImportNotes &notes, const HomeReading &home)
 {
-    QSet<QString> used;
     for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
         const DataSource *source = home.sourceBy(&SourceName::name, reference.text);
         if (source == nullptr && !notes.isTold(reference.place))
@@ -96,10 +94,10 @@ void checkStores(ImportNotes &notes, const HomeReading &home)
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
                  !notes.isTold(source->urlValue.place))
             notes.add(home, source->urlValue.place, embeddedFault(home, source->name, true));
-        used.insert(reference.text);
     }
     for (const DataSource &source : home.sources) {
-        if (source.type == "HBASE"_L1 && !used.contains(source.name))
+        if (source.type == "HBASE"_L1 &&
+            std::ranges::count(home.stores, source.name, &HomeValue::text) == 0)
             notes.add(home, source.place,
                       {u"import.datasource.unused"_s,
                        Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
@@ -133,8 +131,7 @@ void checkMounts(ImportNotes &notes, const HomeReading &home)
 {
     checkMount(notes, home, kGovernanceMount);
     checkMount(notes, home, kConfigMount);
-    // (facts: registry, duplicates)
-    for (const Mount &mount : home.mounts) {
+    for (const Mount &mount : home.mounts) { // (facts: registry, duplicates)
         if (const Place first = home.mountAt(mount.path.text).path.place; first != mount.path.place)
             notes.add(home, mount.path.place,
                       {u"import.mount.twice"_s,
@@ -163,7 +160,7 @@ void checkHa(ImportNotes &notes)
     qsizetype workers = 0;
     for (const HomeReading &home : std::as_const(notes.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
-        if (!home.isHaWorker && isReceiver && home.rolesAreKnown && !home.names.usesStorm)
+        if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
             without.append(&home);
         else if (home.isHaWorker && !isReceiver)
             notes.add(home, home.mode.place,
@@ -178,7 +175,9 @@ void checkHa(ImportNotes &notes)
                        Text::tr("It publishes each event again."),
                        Text::tr("Turn off HA mode there")});
     }
-    if (workers >= 2 || notes.plan.nodesWith(Role::Receiver).size() < 2)
+    const auto isOnStorm = [](const HomeReading *home) { return home->names.usesStorm; };
+    if ((workers == 0 && std::ranges::all_of(without, isOnStorm)) || workers >= 2 ||
+        notes.plan.nodesWith(Role::Receiver).size() < 2)
         return;
     for (const HomeReading *home : std::as_const(without))
         notes.add(

@@ -44,10 +44,10 @@ bool HomeReading::ignores(const QString &place) const
     const QString part = place.section(u'.', 0, 0);
     if (part == "sync"_L1)
         return place != "sync.enabled"_L1 && at(u"sync.enabled"_s).text != "true"_L1;
-    if (part == "hbaseDb"_L1 || part == "hdfsFs"_L1)
-        return !at(part).isThere;
+    if (const auto outer = values.constFind(place.section(u'.', 0, -2)); outer != values.cend())
+        return !outer->isThere;
     return (place == "server.offset"_L1 && names.hasOffsetOption) ||
-           (part == "ha"_L1 && !isHaWorker) ||
+           (part == "store"_L1 && !at(place).isThere) || (part == "ha"_L1 && !isHaWorker) ||
            (part == "spark"_L1 && !roles.testFlag(Role::Analyzer)); // (facts: spark, settings)
 }
 
@@ -70,7 +70,8 @@ Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &pr
     }
     if (files.error())
         return tl::unexpected(*files.error());
-    home.endpoint = home.names.address + u':' + home.at(u"clustering.port"_s).text;
+    home.endpoint =
+        u"%1:%2"_s.arg(home.names.address).arg(home.at(u"clustering.port"_s).text.toInt());
     home.survey = surveyPack(*opened.pack, profile);
     home.survey.path = opened.path;
     return home;

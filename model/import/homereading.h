@@ -26,7 +26,7 @@ struct HomeReading : Home {
     HomeValue at(const QString &place) const { return values.value(place); }
     QString key() const { return u"nodes/%1"_s.arg(index); }
     bool lists(const QString &member) const { return names.members.contains(member); }
-    /// Whether it does not read that place, since something else is off: that is one issue.
+    /// Whether it does not read that place, since something else is off or missing.
     bool ignores(const QString &place) const;
 };
 

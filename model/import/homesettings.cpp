@@ -60,8 +60,7 @@ void takePlace(ImportNotes &notes, const EditTemplate &place)
         return takeOfNodes(notes, name.captured(2), place.op.id);
     if (valueAt(notes.plan, key) && !notes.places.contains(key))
         return takeAgreed(notes, key, notes.observe(place.op.id), id, what);
-    Observations seen = place.what.isEmpty() ? Observations() : notes.observe(place.op.id);
-    seen.removeIf([](const Observation &each) { return each.value.text.isEmpty(); });
+    const Observations seen = place.what.isEmpty() ? Observations() : notes.observe(place.op.id);
     notes.list(what, seen, !place.op.why.isEmpty(), place.op.preset.value_or(QString()));
     if (!place.issue.isEmpty())
         notes.agreeOn(seen, id, what);

@@ -47,10 +47,9 @@ QString vaultFlagOf(TableSource tables)
 /// for a new one: without that of a keystore the driver could not read it.
 QString urlFor(const Opened &opened, const SourceName &source, bool hasPassword = true)
 {
-    const std::optional<DatabaseUrl> present = readJdbcUrl(source.url);
     const bool isSame =
-        present ? !(present->heldPassword && hasPassword) && isSameUrl(source.url, opened.url)
-                : withoutUrlPassword(source.url) == opened.url;
+        isSameUrl(withoutUrlPassword(source.url), opened.url) &&
+        !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).heldPassword);
     return isSame ? source.url : withKeystorePasswords(opened.url, source.url);
 }
 
@@ -78,7 +77,8 @@ std::optional<QString> passwordFor(const Opened &opened, const ClusterPlan &plan
 void addPassword(Facts &facts, const Opened &opened, const SourceName &source,
                  std::optional<QString> password)
 {
-    facts.flags[opened.key + u".keepsVariable"_s] = password && !source.variable.isEmpty();
+    facts.flags[opened.key + u".keepsVariable"_s] =
+        opened.isPlanned && password && !source.variable.isEmpty();
     if (!source.variable.isEmpty()) // the product fills it in (facts: files, values)
         password.reset();
     const bool hasAlias = !source.alias.isEmpty();

@@ -45,7 +45,7 @@ struct HomeNames {
     // Of homes that are in a cluster already:
     bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts
     bool usesStorm = false;         ///< the event processor runs there
-    bool hasOffsetOption = false;   ///< -DportOffset in the launcher overrides carbon.xml
+    bool hasOffsetOption = false;   ///< -DportOffset=NUMBER in the launcher overrides carbon.xml
     bool isInHa = false;            ///< whose presentation port nobody opens
     bool isPresenter = false;       ///< in HA mode, but no worker (facts: event processing, modes)
     QString sparkMaster;            ///< "local" serves as well as "carbon" there

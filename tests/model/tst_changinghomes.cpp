@@ -49,9 +49,25 @@ private slots:
         homes.editAll(launcher, u"-Xms"_s, u"-DportOffset=2 -Xms"_s);
         homes.plan = importHomes(homes.opened)->plan;
         QCOMPARE(std::exchange(homes.plan.nodes[0].portOffset, 5), 2);
-        const QList<FileChange> files = homes.changes(0)->files;
+        const QList<FileChange> files = homes.changes(0).value().files;
         QCOMPARE(files.size(), 1);
         QVERIFY(files.first().after.contains("-DportOffset=5 "));
+    }
+
+    void an_offset_that_only_the_shell_knows_stays()
+    {
+        Homes homes = pair();
+        homes.editAll(homes.opened.profile->launcher, u"-Xms"_s, u"-DportOffset=$OFFSET -Xms"_s);
+        homes.plan = importHomes(homes.opened)->plan;
+        QCOMPARE(homes.changes(0).value().files.size(), 0);
+    }
+
+    void a_heap_that_may_be_too_small_is_refused()
+    {
+        Homes homes = pair();
+        homes.editAll(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
+        homes.plan.nodes[0].heapSize = u"2g"_s;
+        QVERIFY_ERROR(homes.changes(0), u"-Xms is not a number"_s);
     }
 
     void a_datasource_that_stays_on_the_old_server_is_named()
@@ -62,7 +78,7 @@ private slots:
             u"<datasource><name>REPORTS</name><definition><configuration><url>%1</url>"
             "<username>root</username></configuration></definition></datasource></datasources>"_s
                 .arg(kServer));
-        const auto notes = [&homes] { return homes.changes(0)->notes.filter(u"REPORTS"_s); };
+        const auto notes = [&homes] { return homes.changes(0).value().notes.filter(u"REPORTS"_s); };
         QCOMPARE(notes().size(), 0);
         homes.plan.connection().host = u"192.0.2.60"_s;
         QCOMPARE(notes().size(), 1);
@@ -87,9 +103,9 @@ private slots:
         Homes homes = pair();
         homes.editAll(kUsers, u"</Realm>"_s,
                       u"<Property name='url'>%1</Property></Realm>"_s.arg(kServer));
-        QCOMPARE(homes.changes(0)->notes, QStringList());
+        QCOMPARE(homes.changes(0).value().notes, QStringList());
         homes.plan.connection().host = u"192.0.2.60"_s;
-        QCOMPARE(homes.changes(0)->notes.filter(kUsers).size(), 1);
+        QCOMPARE(homes.changes(0).value().notes.filter(kUsers).size(), 1);
     }
 
     void an_old_address_that_stays_is_named()
@@ -97,16 +113,16 @@ private slots:
         Homes homes = pair();
         const QString launcher = homes.opened.profile->launcher;
         const QString old = std::exchange(homes.plan.nodes[0].ip, u"192.0.2.60"_s);
-        QCOMPARE(homes.changes(0)->notes, QStringList());
+        QCOMPARE(homes.changes(0).value().notes, QStringList());
         homes.edit(0, launcher, u"\n"_s, u"\nexport SPARK_LOCAL_IP=%1\n"_s.arg(old));
-        QCOMPARE(homes.changes(0)->notes.filter(launcher).filter(old).size(), 1);
+        QCOMPARE(homes.changes(0).value().notes.filter(launcher).filter(old).size(), 1);
     }
 
     void a_password_in_a_url_is_not_lost()
     {
         Homes homes = pair();
         homes.editAll(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
-        QCOMPARE(homes.changes(0, {})->files.size(), 0);
+        QCOMPARE(homes.changes(0, {}).value().files.size(), 0);
         homes.plan.databases.metrics.name = u"other"_s;
         QVERIFY_ERROR(homes.changes(0, {}), u"databases.metrics.password is missing"_s);
     }
@@ -127,7 +143,7 @@ private slots:
         homes.editAll(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);
         QVERIFY_ERROR(homes.changes(0), u"share the datasource WSO2_DAS_REG"_s);
         homes.plan.databases.users.name = homes.plan.databases.registry.name;
-        QCOMPARE(homes.changes(0)->files.size(), 0);
+        QCOMPARE(homes.changes(0).value().files.size(), 0);
     }
 };
 

@@ -450,6 +450,33 @@ private slots:
             imported->issues.first().fix.label.contains("Also in analytics-datasources.xml"_L1));
     }
 
+    void what_one_home_lacks_is_taken_from_the_other()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.registry = {u"/_system/nodes"_s, MountKind::Virtual, {}};
+        Homes homes(plan, u"virtual"_s);
+        homes.edit(
+            0, u"repository/conf/registry.xml"_s,
+            u"(?s)<mount path=\"/_system/config\" overwrite=\"virtual\">\\s*<instanceId>gov.*?</mount>"_s,
+            {});
+        homes.edited[0]->missing.append(u"repository/conf/analytics/analytics-config.xml"_s);
+        const ClusterPlan found = importHomes(homes.opened)->plan;
+        QCOMPARE(found.registry, plan.registry);
+        QCOMPARE(found.eventStore, plan.eventStore);
+    }
+
+    void storm_beside_ha_mode_is_an_error()
+    {
+        Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
+        const QString modes = u"repository/conf/event-processor.xml"_s;
+        homes.edit(1, modes, u"\"HA\" enable=\"true"_s, u"\"HA\" enable=\"false"_s);
+        homes.edit(1, modes, u"\"Distributed\" enable=\"false"_s,
+                   u"\"Distributed\" enable=\"true"_s);
+        QCOMPARE(
+            textsOf(*importHomes(homes.opened), Severity::Error).filter(u"import.ha.off"_s).size(),
+            1);
+    }
+
     void another_number_of_shards_is_an_error()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));

@@ -15,7 +15,7 @@
           trimmed="true" issue="import.index" what="the number of replicas"/>
     <read id="registry.own" file="registry.xml" at="/wso2registry/currentDBConfig"/>
     <read id="registry.governance.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/instanceId"/>
-    <read id="registry.governance.target" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/targetPath"
+    <read id="registry.mount.governance.target" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/targetPath"
           default="/_system/governance" issue="import.mount.target" what="the target of the mount"/>
     <read id="registry.config.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/config']/instanceId"/>
     <read id="users.store" file="user-mgt.xml" at="/UserManager/Realm/UserStoreManager/@class"
