@@ -349,7 +349,6 @@ private slots:
                 left.append(words.join(u" | "_s));
         }
         const QStringList expected{
-            u"the number of shards | 6 | all 7 | analytics-config.xml"_s,
             u"the keystore | orders.jks | receiver1, analyzer2 | carbon.xml"_s,
             u"the largest pool of WSO2_CARBON_DB | 200 | all 7 | master-datasources.xml"_s,
             u"the largest pool of WSO2_DAS_REG | 200 | all 7 | master-datasources.xml"_s,

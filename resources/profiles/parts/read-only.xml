@@ -10,9 +10,9 @@
           at="/analytics-dataservice-configuration/analytics-record-store[@name='PROCESSED_DATA_STORE']/properties/property[@name='datasource']"/>
     <read id="quorum.enabled" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/static-quorum/@enabled"/>
     <read id="index.shardCount" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/shardCount"
-          trimmed="true" issue="import.index" what="the number of shards"/>
+          trimmed="true" issue="import.index" default="6" what="the number of shards"/>
     <read id="index.indexReplicationFactor" file="analytics/analytics-config.xml" at="/analytics-dataservice-configuration/indexReplicationFactor"
-          trimmed="true" issue="import.index" what="the number of replicas"/>
+          trimmed="true" issue="import.index" default="1" what="the number of replicas"/>
     <read id="registry.own" file="registry.xml" at="/wso2registry/currentDBConfig"/>
     <read id="registry.governance.instance" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/instanceId"/>
     <read id="registry.mount.governance.target" file="registry.xml" at="/wso2registry/mount[@path='/_system/governance']/targetPath"
