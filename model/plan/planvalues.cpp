@@ -160,6 +160,8 @@ QVariant valueOfText(const QString &text, const PlanValue &like)
     case QMetaType::Bool:
         return text == "true"_L1;
     case QMetaType::Int: {
+        if (text.isEmpty() && like.setting->presence == Presence::IfSet)
+            return like.value;
         bool isNumber = false;
         const int number = text.trimmed().toInt(&isNumber);
         return isNumber ? QVariant(number) : QVariant();

@@ -44,15 +44,15 @@ bool listsMembers(const ClusterPlan &plan, const NodePlan &own, QHash<QString, q
 }
 
 /// Each setting is a text, "spark.masterCount", and a flag of that name, which holds unless it is
-/// empty or false.
+/// empty, 0 or false.
 void addSettings(Facts &facts, QLatin1StringView name, const auto &part)
 {
     for (const Setting &setting : settingsOf(part)) {
         const QVariant value = setting.of.read(&part);
         const QString key = name + u'.' + setting.key;
         facts.texts[key] = textOf(value);
-        facts.flags[key] =
-            value.typeId() == QMetaType::Bool ? value.toBool() : !facts.texts[key].isEmpty();
+        const bool isNumber = value.typeId() == QMetaType::Bool || value.typeId() == QMetaType::Int;
+        facts.flags[key] = isNumber ? value.toBool() : !facts.texts[key].isEmpty();
     }
 }
 

@@ -79,6 +79,12 @@ private slots:
         QCOMPARE(linesOf(issuesOf(plan)), QStringList());
     }
 
+    void aRemarkMayNameAVariable()
+    {
+        ClusterPlan plan = goodPlan();
+        plan.remark = u"The password stays in ${db.password}"_s;
+        QCOMPARE(linesOf(issuesOf(plan)), QStringList());
+    }
     void aGoodPlanHasNoIssues();
     void samplesHaveNoErrors_data();
     void samplesHaveNoErrors();
