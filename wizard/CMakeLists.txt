@@ -20,7 +20,6 @@ add_library(das_wizard STATIC
     deploy/backupsmodel.cpp
     deploy/backupstarget.cpp
     deploy/bundlestarget.cpp
-    deploy/deployjob.cpp
     deploy/deploymodel.cpp
     deploy/deploypage.cpp
     deploy/deploypanel.cpp

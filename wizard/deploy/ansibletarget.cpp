@@ -39,7 +39,7 @@ QList<DeployRow> AnsibleTarget::rows() const
             {.name = u"cluster/"_s, .files = changes().preview().clusterFiles}};
 }
 
-DeployJob::Work AnsibleTarget::work(const QString &folder) const
+DeployTarget::Work AnsibleTarget::work(const QString &folder) const
 {
     return [input = workOf(session()), folder](const Progress &progress) -> Result<QStringList> {
         return writeAnsible(input, folder, progress).map([](const WrittenExport &files) {

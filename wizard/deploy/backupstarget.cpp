@@ -1,6 +1,5 @@
 #include "deploy/backupstarget.h"
 
-#include "deploy/deployjob.h"
 #include "deploy/homerestore.h"
 #include "deploy/homereviews.h"
 #include "deploy/restorepreview.h"
@@ -40,7 +39,6 @@ PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
 
 BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"backups"_s, tr("Backups")}),
-      m_job(new DeployJob(this)),
       m_times(new RowsModel<BackupRow>(
           {{.title = tr("Created"), .text = &BackupRow::when},
            {.title = tr("Deployment"), .text = &BackupRow::what},
@@ -71,14 +69,12 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
             &BackupsTarget::follow);
     connect(m_timesTable, &PlanTable::chooseRequested, this,
             [this] { m_timesTable->selectRow(m_timesTable->currentIndex().row()); });
-    connect(m_job, &DeployJob::progressed, this, &DeployTarget::progressed);
-    connect(m_job, &DeployJob::finished, this, &BackupsTarget::finish);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] { adopt(m_watcher.result()); });
 }
 
 void BackupsTarget::readAnew()
 {
-    if (!m_job->isRunning())
+    if (!isWorking())
         read(m_wanted);
 }
 
@@ -174,25 +170,14 @@ void BackupsTarget::start()
     for (const BackupHome &home : chosenHomes())
         homes.append(home.home);
     ApplyMarker::begin(homes);
-    m_job->start(count(),
-                 [homes, name = m_found.times[m_found.chosen].name](const Progress &progress) {
-                     return restoreBackup(name, homes, progress);
-                 });
-}
-
-void BackupsTarget::stop()
-{
-    m_job->stop();
+    startWork([homes, name = m_found.times[m_found.chosen].name](const Progress &progress) {
+        return restoreBackup(name, homes, progress);
+    });
 }
 
 QString BackupsTarget::showProgress(int done)
 {
     return tr("Restoring node %1 of %2").arg(done + 1).arg(count());
-}
-
-QString BackupsTarget::countText(int n) const
-{
-    return tr("%n nodes", nullptr, n);
 }
 
 void BackupsTarget::addFields()
@@ -233,7 +218,7 @@ void BackupsTarget::adopt(const FoundBackups &found)
 void BackupsTarget::follow()
 {
     const QModelIndexList rows = m_timesTable->selectionModel()->selectedRows();
-    if (rows.isEmpty() || rows.first().row() == m_found.chosen || m_job->isRunning())
+    if (rows.isEmpty() || rows.first().row() == m_found.chosen || isWorking())
         return;
     read(m_times->rows()[rows.first().row()].name);
     emit outdated();
@@ -259,7 +244,7 @@ void BackupsTarget::showChanges()
     dialog->open();
 }
 
-void BackupsTarget::finish(const Result<QStringList> &homes)
+void BackupsTarget::finishWork(const Result<QStringList> &homes)
 {
     ApplyMarker::end();
     const QString time = chosenTime();
@@ -271,7 +256,7 @@ void BackupsTarget::finish(const Result<QStringList> &homes)
                                                      nullptr, static_cast<int>(homes->size()))
                                                       .arg(time),
                                                   tr("To undo this, restore the newest backup.")});
-    if (m_job->wasStopped())
+    if (isStopAsked())
         return emit finished(DeployEnd::Stopped, {u"hint"_s, tr("Stopped. Nothing was restored"),
                                                   tr("All nodes still have their current files.")});
     emit finished(DeployEnd::Failed,

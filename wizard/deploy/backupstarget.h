@@ -9,8 +9,6 @@ class QPushButton;
 
 namespace das {
 
-class DeployJob;
-
 /// The way back: the times that the homes on this machine can go back to, also after a restart and
 /// for a plan that was only opened. Going back makes such a time too.
 class BackupsTarget : public DeployTarget {
@@ -30,7 +28,6 @@ public:
 
     QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
-    void refresh() override {}
     QString reasonNotReady() const override;
     DeployMessage ready() const override;
     void remedy() override;
@@ -39,11 +36,8 @@ public:
     QString action() const override;
     std::optional<DeployQuestion> question() const override;
     void start() override;
-    void stop() override;
     QString showProgress(int done) override;
     int count() const override { return int(chosenHomes().size()); }
-    QString countText(int n) const override;
-    QStringList paths() const override { return {}; }
 
 private:
     void addFields();
@@ -52,12 +46,11 @@ private:
     void follow();
     void toggleSelected();
     void showChanges();
-    void finish(const Result<QStringList> &homes);
+    void finishWork(const Result<QStringList> &homes) override;
     QList<BackupHome> chosenHomes() const;
     QList<BackupHome> editedHomes() const;
     QString chosenTime() const;
 
-    DeployJob *m_job;
     RowsModel<BackupRow> *m_times;
     BackupsModel *m_model;
     QWidget *m_fields;

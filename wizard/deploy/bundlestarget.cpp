@@ -76,7 +76,7 @@ QList<DeployRow> BundlesTarget::rows() const
     return rows;
 }
 
-DeployJob::Work BundlesTarget::work(const QString &folder) const
+DeployTarget::Work BundlesTarget::work(const QString &folder) const
 {
     return [input = workOf(session()), folder,
             isWhole = isWhole()](const Progress &progress) -> Result<QStringList> {

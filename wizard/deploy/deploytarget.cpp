@@ -8,6 +8,7 @@
 #include <QGridLayout>
 #include <QHeaderView>
 #include <QLabel>
+#include <QtConcurrentRun>
 
 namespace das {
 
@@ -23,6 +24,36 @@ DeployTarget::DeployTarget(PlanPage &page, PlanSession &session, const DeployCho
       m_session(session),
       m_choice(choice)
 {
+    connect(&m_work, &QFutureWatcherBase::progressValueChanged, this, &DeployTarget::progressed);
+    connect(&m_work, &QFutureWatcherBase::finished, this, [this] { finishWork(m_work.result()); });
+}
+
+DeployTarget::~DeployTarget()
+{
+    *m_isStopAsked = true;
+}
+
+void DeployTarget::startWork(const Work &work)
+{
+    m_work.setFuture(QtConcurrent::run([total = count(), work, isStopped = newStopCheck()](
+                                           QPromise<Result<QStringList>> &promise) {
+        promise.setProgressRange(0, total);
+        promise.addResult(work([&](int done) {
+            promise.setProgressValue(done);
+            return !isStopped();
+        }));
+    }));
+}
+
+CancelCheck DeployTarget::newStopCheck()
+{
+    m_isStopAsked = std::make_shared<std::atomic_bool>(false);
+    return [isAsked = m_isStopAsked] { return isAsked->load(); };
+}
+
+QString DeployTarget::countText(int n) const
+{
+    return tr("%n nodes", nullptr, n);
 }
 
 QString DeployTarget::stopText() const

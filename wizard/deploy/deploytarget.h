@@ -2,10 +2,14 @@
 
 #include "page/planpage.h"
 #include "session/plansession.h"
+#include "support/longwork.h"
 
+#include <QFutureWatcher>
 #include <QObject>
 #include <QStringList>
 
+#include <atomic>
+#include <memory>
 #include <optional>
 
 class QGridLayout;
@@ -51,6 +55,7 @@ class DeployTarget : public QObject {
 
 public:
     DeployTarget(PlanPage &page, PlanSession &session, const DeployChoice &choice);
+    ~DeployTarget() override;
 
     const DeployChoice &choice() const { return m_choice; }
 
@@ -59,7 +64,7 @@ public:
     virtual PlanTable *table() = 0;
 
     /// The page shows this target: read what the plan means for it anew.
-    virtual void refresh() = 0;
+    virtual void refresh() {}
     /// Why the deed is not possible yet, beside errors in the plan and passwords.
     virtual QString reasonNotReady() const = 0;
     /// What the panel says before the deed.
@@ -76,17 +81,18 @@ public:
     virtual QString action() const = 0; ///< "Create 7 bundles": the text of Next
     virtual std::optional<DeployQuestion> question() const { return std::nullopt; }
     virtual void start() = 0;
-    virtual void stop() = 0;
+    /// Before the next node.
+    virtual void stop() { *m_isStopAsked = true; }
     /// Number `done` (from 0) is begun: shows it in the table and says so.
     virtual QString showProgress(int done) = 0;
     /// What Stop means.
     virtual QString stopText() const;
-    virtual int count() const = 0;              ///< how much there is to write
-    virtual QString countText(int n) const = 0; ///< "7 bundles"
+    virtual int count() const = 0;          ///< how much there is to write
+    virtual QString countText(int n) const; ///< "7 bundles"
 
     /// Of what was written: the folder that holds all of it, if there is one, and all paths.
     virtual QString folder() const { return {}; }
-    virtual QStringList paths() const = 0;
+    virtual QStringList paths() const { return {}; }
     /// What "Copy list" copies.
     virtual QString listText() const { return paths().join(u'\n'); }
 
@@ -108,6 +114,17 @@ signals:
     void finished(das::DeployEnd end, const das::DeployMessage &message);
 
 protected:
+    /// Returns the paths that it wrote. It runs on a worker thread: everything by value.
+    using Work = std::function<Result<QStringList>(const Progress &progress)>;
+
+    /// Writes on a worker thread, and calls finishWork() with what came of it.
+    void startWork(const Work &work);
+    virtual void finishWork(const Result<QStringList> & /*paths*/) {}
+    bool isWorking() const { return m_work.isRunning(); }
+    /// For the thread of a run that begins now: whether stop() was called since.
+    CancelCheck newStopCheck();
+    bool isStopAsked() const { return *m_isStopAsked; }
+
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
     PlanPage &page() const { return m_page; }
@@ -119,6 +136,8 @@ private:
     PlanPage &m_page;
     PlanSession &m_session;
     DeployChoice m_choice;
+    QFutureWatcher<Result<QStringList>> m_work;
+    std::shared_ptr<std::atomic_bool> m_isStopAsked = std::make_shared<std::atomic_bool>(false);
 };
 
 } // namespace das

@@ -64,15 +64,12 @@ FolderTarget::FolderTarget(PlanPage &page, PlanSession &session, const DeployCho
                            const FolderTargetNames &names)
     : DeployTarget(page, session, choice),
       m_changes(PlannedChanges::of(session)),
-      m_job(new DeployJob(this)),
       m_model(new DeployModel({names.column, tr("Size"), true}, this)),
       m_fields(new QWidget),
       m_grid(newFieldGrid(m_fields)),
       m_table(newTable(m_model, names.table, names.tableName, {30, 30, 12, 14}))
 {
     addFolderField(names);
-    connect(m_job, &DeployJob::progressed, this, &DeployTarget::progressed);
-    connect(m_job, &DeployJob::finished, this, &FolderTarget::finish);
     connect(&m_changes, &PlannedChanges::changed, this, [this] {
         if (!m_table->isVisible())
             return;
@@ -118,13 +115,8 @@ void FolderTarget::start()
     if (!session().filePath().isEmpty())
         folders.insert(session().filePath(), m_proposed);
     QSettings().setValue(folderKey(*m_folder), folders);
-    m_job->start(count(), work(folder())); // which asks the fields
+    startWork(work(folder())); // which asks the fields
     m_fields->setEnabled(false);
-}
-
-void FolderTarget::stop()
-{
-    m_job->stop();
 }
 
 QString FolderTarget::showProgress(int done)
@@ -188,7 +180,7 @@ void FolderTarget::showRows()
     m_model->setRows(planned);
 }
 
-void FolderTarget::finish(const Result<QStringList> &paths)
+void FolderTarget::finishWork(const Result<QStringList> &paths)
 {
     m_fields->setEnabled(true);
     if (paths) {
@@ -200,7 +192,7 @@ void FolderTarget::finish(const Result<QStringList> &paths)
         return emit finished(DeployEnd::Written, message);
     }
     showRows();
-    if (m_job->wasStopped())
+    if (isStopAsked())
         return emit finished(DeployEnd::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
                                                   tr("The folder has not changed.")});
     m_model->setAll(DeployState::Failed);

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "deploy/deployjob.h"
 #include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
 
@@ -37,7 +36,6 @@ public:
     DeployMessage ready() const override;
     void remedy() override;
     void start() override;
-    void stop() override;
     QString showProgress(int done) override;
     int count() const override { return int(plan().nodes.size()); }
     QString folder() const override;
@@ -47,7 +45,7 @@ protected:
     /// What will be in the folder, without its state.
     virtual QList<DeployRow> rows() const = 0;
     /// Writes into `folder`.
-    virtual DeployJob::Work work(const QString &folder) const = 0;
+    virtual Work work(const QString &folder) const = 0;
     virtual DeployMessage planned() const = 0;
     /// `size`: of all that was written, in words.
     virtual DeployMessage written(const QString &size) const = 0;
@@ -61,11 +59,10 @@ protected:
 private:
     void addFolderField(const FolderTargetNames &names);
     void proposeFolder();
-    void finish(const Result<QStringList> &paths);
+    void finishWork(const Result<QStringList> &paths) override;
     DeployMessage showWritten();
 
     PlannedChanges &m_changes;
-    DeployJob *m_job;
     DeployModel *m_model;
     QWidget *m_fields;
     QGridLayout *m_grid;

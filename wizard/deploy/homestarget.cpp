@@ -1,7 +1,6 @@
 #include "deploy/homestarget.h"
 
 #include "change/computechanges.h"
-#include "deploy/deployjob.h"
 #include "deploy/deploymodel.h"
 #include "deploy/homerestore.h"
 #include "pack/packsurvey.h"
@@ -57,13 +56,10 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"homes"_s, tr("On this compu&ter"),
                     tr("Changes the installation folders on this computer and keeps a backup.")}),
-      m_job(new DeployJob(this)),
       m_restore(new HomeRestore(this)),
       m_model(new DeployModel({tr("Node"), tr("Installation folder"), false}, this)),
       m_table(newTable(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40}))
 {
-    connect(m_job, &DeployJob::progressed, this, &DeployTarget::progressed);
-    connect(m_job, &DeployJob::finished, this, &HomesTarget::finish);
     connect(m_restore, &HomeRestore::finished, this, [this] {
         outdate();
         emit outdated();
@@ -175,25 +171,18 @@ std::optional<DeployQuestion> HomesTarget::question() const
 void HomesTarget::start()
 {
     ApplyMarker::begin(homesToWrite());
-    m_job->start(count(),
-                 [changes = m_toWrite,
-                  planJson = planToJson(plan())](const Progress &progress) -> Result<QStringList> {
-                     const Result<QList<AppliedHome>> applied =
-                         applyToHomes(changes, planJson, progress);
-                     if (!applied)
-                         return tl::unexpected(applied.error());
-                     QStringList paths;
-                     for (const AppliedHome &home : *applied) {
-                         for (const QString &file : home.files)
-                             paths.append(home.home + u'/' + file);
-                     }
-                     return paths;
-                 });
-}
-
-void HomesTarget::stop()
-{
-    m_job->stop();
+    startWork([changes = m_toWrite,
+               planJson = planToJson(plan())](const Progress &progress) -> Result<QStringList> {
+        const Result<QList<AppliedHome>> applied = applyToHomes(changes, planJson, progress);
+        if (!applied)
+            return tl::unexpected(applied.error());
+        QStringList paths;
+        for (const AppliedHome &home : *applied) {
+            for (const QString &file : home.files)
+                paths.append(home.home + u'/' + file);
+        }
+        return paths;
+    });
 }
 
 QString HomesTarget::showProgress(int done)
@@ -205,14 +194,9 @@ QString HomesTarget::showProgress(int done)
         .arg(m_toWrite.value(done).nodeId);
 }
 
-QString HomesTarget::countText(int n) const
-{
-    return tr("%n nodes", nullptr, n);
-}
-
 void HomesTarget::outdate()
 {
-    if (m_job->isRunning())
+    if (isWorking())
         return;
     m_watcher.cancel();
     m_reading = Reading::Outdated;
@@ -244,7 +228,7 @@ void HomesTarget::showRows()
     m_model->setRows(rows);
 }
 
-void HomesTarget::finish(const Result<QStringList> &paths)
+void HomesTarget::finishWork(const Result<QStringList> &paths)
 {
     ApplyMarker::end();
     m_reading = Reading::Outdated;
@@ -253,9 +237,8 @@ void HomesTarget::finish(const Result<QStringList> &paths)
         m_model->setAll(DeployState::Done);
         return emit finished(DeployEnd::Written, writtenMessage());
     }
-    const bool wasStopped = m_job->wasStopped();
     m_model->setAll(DeployState::Failed);
-    if (wasStopped)
+    if (isStopAsked())
         return emit finished(DeployEnd::Stopped,
                              {u"hint"_s, tr("Stopped. Nothing was changed"),
                               tr("All nodes still have their previous files.")});

@@ -8,7 +8,6 @@
 namespace das {
 
 class HomeRestore;
-class DeployJob;
 
 /// The homes of the plan that are on this machine, as `das-setup apply` writes them. What is
 /// written is what was read for the table: a file that changes in between is refused.
@@ -28,10 +27,8 @@ public:
     QString action() const override;
     std::optional<DeployQuestion> question() const override;
     void start() override;
-    void stop() override;
     QString showProgress(int done) override;
     int count() const override { return int(m_toWrite.size()); }
-    QString countText(int n) const override;
     QStringList paths() const override { return m_written; }
 
     /// The homes have to be read again before anything is written.
@@ -42,13 +39,12 @@ private:
 
     void adopt(const QList<HomeReview> &reviews);
     void showRows();
-    void finish(const Result<QStringList> &paths);
+    void finishWork(const Result<QStringList> &paths) override;
     DeployMessage writtenMessage() const;
     QStringList interrupted() const;
     QStringList homesToWrite() const;
     qsizetype countOf(bool (*isOne)(const HomeReview &)) const;
 
-    DeployJob *m_job;
     HomeRestore *m_restore;
     DeployModel *m_model;
     PlanTable *m_table;

@@ -47,7 +47,7 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
 
 RolloutTarget::~RolloutTarget()
 {
-    *m_isStopAsked = true;
+    DeployTarget::stop();
     m_watcher.waitForFinished(); // Ansible ends with what it has begun
 }
 
@@ -167,7 +167,6 @@ void RolloutTarget::start()
 {
     m_fields->setEnabled(false);
     m_underWay.begin(session().filePath());
-    m_isStopAsked = std::make_shared<std::atomic_bool>(false);
     RolloutAccess access = this->access();
     DeploymentState::of(session()).remember(access);
     access.ignoresChecks = m_look->countNotReady() > 0; // question() has asked
@@ -179,12 +178,12 @@ void RolloutTarget::start()
         work.plan = earlier.value_or(work.plan);
     m_watcher.setFuture(
         QtConcurrent::run([work, kind = m_kind, access, makesDatabases = m_fields->makesDatabases(),
-                           isStopAsked = m_isStopAsked](QPromise<Result<RolloutEnd>> &promise) {
+                           isStopped = newStopCheck()](QPromise<Result<RolloutEnd>> &promise) {
             QList<NodeProgress> last;
             const auto tell = [&](const QList<NodeProgress> &nodes) {
                 if (std::exchange(last, nodes) != nodes)
                     promise.addResult(RolloutEnd{nodes, false});
-                return !*isStopAsked;
+                return !isStopped();
             };
             promise.addResult(
                 rollout(work, kind, access, tell,
@@ -194,13 +193,13 @@ void RolloutTarget::start()
 
 void RolloutTarget::stop()
 {
-    *m_isStopAsked = true;
+    DeployTarget::stop();
     show(m_model->rows()); // says so at once
 }
 
 QString RolloutTarget::showProgress(int /*done*/)
 {
-    if (*m_isStopAsked)
+    if (isStopAsked())
         return tr("Stopping after the current step");
     if (m_kind == RolloutKind::PutBack)
         return tr("Stopping the servers and restoring the files");
@@ -227,7 +226,7 @@ QString RolloutTarget::stopText() const
             groups.insert(node.group);
     }
     const QString stop = tr("Stops after the current step. Running servers keep running.");
-    return groups.isEmpty() || *m_isStopAsked || m_kind == RolloutKind::PutBack
+    return groups.isEmpty() || isStopAsked() || m_kind == RolloutKind::PutBack
                ? stop
                : tr("About %n minutes left.", nullptr, int(groups.size()) * kMinutesPerGroup) +
                      u'\n' + stop;
@@ -236,11 +235,6 @@ QString RolloutTarget::stopText() const
 int RolloutTarget::count() const
 {
     return int(plan().nodes.size() - m_look->leftOut().size());
-}
-
-QString RolloutTarget::countText(int n) const
-{
-    return tr("%n nodes", nullptr, n);
 }
 
 RolloutAccess RolloutTarget::access() const
@@ -285,7 +279,7 @@ void RolloutTarget::finish()
         return emit finished(DeployEnd::Stopped, taken(end->other));
     const auto failedNode = std::ranges::find_if(end->nodes, &NodeProgress::hasFailed);
     if (kind == RolloutKind::Rollout && failedNode == end->nodes.end() && isRunningCluster() &&
-        !*m_isStopAsked && !std::exchange(m_isTold, true))
+        !isStopAsked() && !std::exchange(m_isTold, true))
         return emit finished(DeployEnd::Stopped, told());
     const auto isBehind = [this](const NodeProgress &node) {
         return node.group > 0 && node.step < RolloutStep::Joined &&

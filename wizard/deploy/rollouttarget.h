@@ -6,8 +6,6 @@
 
 #include <QFutureWatcher>
 
-#include <atomic>
-
 namespace das {
 
 class RolloutFields;
@@ -40,8 +38,6 @@ public:
     QString showProgress(int done) override;
     QString stopText() const override;
     int count() const override;
-    QString countText(int n) const override;
-    QStringList paths() const override { return {}; }
 
 private:
     RolloutAccess access() const;
@@ -72,7 +68,6 @@ private:
     bool m_isTold = false;                     ///< which servers that run will change
     bool m_takesOver = false;                  ///< the place of a run that has not ended
     QString m_goesOnFrom;                      ///< the node that an earlier run ended at
-    std::shared_ptr<std::atomic_bool> m_isStopAsked = std::make_shared<std::atomic_bool>(false);
     RolloutMarker m_underWay;
     QFutureWatcher<Result<RolloutEnd>> m_watcher;
 };
