@@ -156,12 +156,12 @@ QString BackupsTarget::action() const
     return count() == 0 ? tr("&Restore nodes") : tr("&Restore %n nodes", nullptr, count());
 }
 
-std::optional<DeployQuestion> BackupsTarget::question() const
+void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<std::pair<QString, QString>> homes;
     for (const BackupHome &home : chosenHomes())
         homes.append({home.node, home.home});
-    return questionOfServers(homes, session().profile());
+    askAboutServers(homes, session().profile(), page().dialogs(), answer);
 }
 
 void BackupsTarget::start()
@@ -251,15 +251,17 @@ void BackupsTarget::finishWork(const Result<QStringList> &homes)
     read({}); // nothing is chosen: Next would take it back again
     m_timesTable->setFocus();
     if (homes)
-        return emit finished(DeployEnd::Stopped, {u"ok"_s,
-                                                  tr("%n nodes restored to the files before %1",
-                                                     nullptr, static_cast<int>(homes->size()))
-                                                      .arg(time),
-                                                  tr("To undo this, restore the newest backup.")});
+        return emit finished(DeployPhase::Stopped,
+                             {u"ok"_s,
+                              tr("%n nodes restored to the files before %1", nullptr,
+                                 static_cast<int>(homes->size()))
+                                  .arg(time),
+                              tr("To undo this, restore the newest backup.")});
     if (isStopAsked())
-        return emit finished(DeployEnd::Stopped, {u"hint"_s, tr("Stopped. Nothing was restored"),
-                                                  tr("All nodes still have their current files.")});
-    emit finished(DeployEnd::Failed,
+        return emit finished(DeployPhase::Stopped,
+                             {u"hint"_s, tr("Stopped. Nothing was restored"),
+                              tr("All nodes still have their current files.")});
+    emit finished(DeployPhase::Failed,
                   {u"error"_s, tr("The nodes were not restored"), homes.error().text()});
 }
 

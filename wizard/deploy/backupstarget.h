@@ -34,7 +34,7 @@ public:
     bool needsPasswords() const override { return false; }
     bool needsPlan() const override { return false; }
     QString action() const override;
-    std::optional<DeployQuestion> question() const override;
+    void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int done) override;
     int count() const override { return int(chosenHomes().size()); }

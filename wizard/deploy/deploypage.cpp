@@ -1,6 +1,5 @@
 #include "deploy/deploypage.h"
 
-#include "change/computechanges.h"
 #include "connections/connectionstatus.h"
 #include "deploy/ansibletarget.h"
 #include "deploy/backupstarget.h"
@@ -20,10 +19,8 @@
 #include <QClipboard>
 #include <QDesktopServices>
 #include <QFileInfo>
-#include <QGridLayout>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QStackedWidget>
 #include <QTabBar>
 
@@ -82,14 +79,14 @@ DeployPage::DeployPage(PlanSession &session)
 
 StepStatus DeployPage::status() const
 {
-    if (m_phase == Phase::Writing)
+    if (m_phase == DeployPhase::Writing)
         return {.summary = tr("%1 of %2").arg(m_done).arg(m_target->countText(m_target->count())),
                 .state = StepState::Running};
     if (m_delivery)
         return {.summary = m_delivery->summary};
     if (isDelivered())
         return {.summary = tr("Up to date")};
-    if (m_phase == Phase::Failed)
+    if (m_phase == DeployPhase::Failed)
         return {.summary = tr("Failed"), .state = StepState::Error};
     return withFailedTests({.summary = tr("Not deployed"), .state = StepState::NotVisited},
                            ConnectionTests::of(session()).counts());
@@ -97,7 +94,7 @@ StepStatus DeployPage::status() const
 
 QString DeployPage::reasonNotReady() const
 {
-    if (m_phase == Phase::Writing)
+    if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
     if (isDelivered())
         return {};
@@ -132,21 +129,21 @@ void DeployPage::focusConnections()
 
 bool DeployPage::holdsWindow() const
 {
-    return m_phase == Phase::Writing;
+    return m_phase == DeployPhase::Writing;
 }
 
 bool DeployPage::validatePage()
 {
     if (isDelivered())
         return true;
-    if (m_phase != Phase::Writing && reasonNotReady().isEmpty())
+    if (m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
         begin();
     return false;
 }
 
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
-    if (m_phase == Phase::Ready && m_target != m_backups)
+    if (m_phase == DeployPhase::Ready && m_target != m_backups)
         choose(presetTarget());
     m_passwords->showMissing(m_target->needsPasswords());
     m_backups->readAnew();
@@ -191,14 +188,13 @@ void DeployPage::addTarget(DeployTarget *target)
     QWidget *fields = target->fields();
     m_fields->addWidget(fields != nullptr ? fields : new QWidget);
     m_tables->addWidget(target->table());
-    m_targets.append(target);
     connect(target, &DeployTarget::changed, this, [this, target] {
         if (target == m_target)
             refresh();
     });
     connect(target, &DeployTarget::outdated, this, [this, target] {
-        if (target == m_backups && m_phase != Phase::Writing)
-            m_phase = Phase::Ready;
+        if (target == m_backups && m_phase != DeployPhase::Writing)
+            m_phase = DeployPhase::Ready;
         else if (target == m_target)
             forget();
         refresh();
@@ -212,7 +208,7 @@ void DeployPage::addTarget(DeployTarget *target)
 void DeployPage::choose(DeployTarget *target)
 {
     m_target = target;
-    const auto index = int(m_targets.indexOf(target));
+    const int index = m_tables->indexOf(target->table());
     const bool isBackups = target == m_backups;
     if (!isBackups) {
         m_chosen = target;
@@ -240,58 +236,47 @@ void DeployPage::showTab(int tab)
     if (tab == 1)
         m_backups->chooseNewest();
     choose(tab == 1 ? m_backups : m_chosen);
-    m_phase = tab == 0 && m_delivery ? Phase::Written : Phase::Ready;
+    m_phase = tab == 0 && m_delivery ? DeployPhase::Written : DeployPhase::Ready;
     m_passwords->showMissing(m_target->needsPasswords());
     refresh();
-    if (m_phase == Phase::Written)
+    if (m_phase == DeployPhase::Written)
         showDelivery();
 }
 
 void DeployPage::refresh()
 {
-    const bool isWriting = m_phase == Phase::Writing;
+    const bool isWriting = m_phase == DeployPhase::Writing;
     m_ways->setEnabled(!isWriting);
     m_tabs->setEnabled(!isWriting);
     findChild<JarButton *>()->setEnabled(!isWriting);
     m_passwords->setEnabled(!isWriting);
-    m_access->setVisible(m_phase == Phase::Written && m_target == m_rollout);
-    if (m_phase == Phase::Ready) {
+    m_access->setVisible(m_phase == DeployPhase::Written && m_target == m_rollout);
+    if (m_phase == DeployPhase::Ready) {
         m_target->refresh();
         showReady();
     }
-    refreshButton();
+    const bool isDone = isDelivered();
+    setButtonText(QWizard::NextButton,
+                  isDone || m_phase == DeployPhase::Writing ? tr("&Next") : m_target->action());
+    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : m_target->action());
     emit statusChanged();
 }
 
 void DeployPage::showReady()
 {
-    m_panel->setResultShown(false, false);
     if (!hasErrors())
-        return show(m_target->ready());
+        return m_panel->showMessage(m_target->ready());
     const auto errors = static_cast<int>(countIssues(session().issues()).errors);
-    show({u"error"_s, tr("Fix %n errors in the plan to deploy it", nullptr, errors),
-          session().issues().first().message, tr("&Show")});
-}
-
-void DeployPage::show(const DeployMessage &message)
-{
-    m_panel->setRemedy(message.remedy, message.alternative);
-    m_panel->showMessage(message.icon, message.headline, message.detail);
-}
-
-void DeployPage::refreshButton()
-{
-    const bool isDone = isDelivered() || m_phase == Phase::Writing;
-    setButtonText(QWizard::NextButton, isDone ? tr("&Next") : m_target->action());
-    setButtonText(QWizard::FinishButton, isDelivered() ? tr("&Close") : m_target->action());
+    m_panel->showMessage({u"error"_s, tr("Fix %n errors in the plan to deploy it", nullptr, errors),
+                          session().issues().first().message, tr("&Show")});
 }
 
 /// What was written is not what the plan, the passwords or the choice say now.
 void DeployPage::forget()
 {
-    if (m_phase == Phase::Writing)
+    if (m_phase == DeployPhase::Writing)
         return;
-    m_phase = Phase::Ready;
+    m_phase = DeployPhase::Ready;
     m_delivery.reset();
 }
 
@@ -302,18 +287,15 @@ void DeployPage::begin()
         m_ways->choose(m_rollout);
         return m_rollout->putBack(*earlier);
     }
-    const std::optional<DeployQuestion> question = m_target->question();
-    if (!question)
-        return start();
-    dialogs().ask(question->text, question->detail, question->yes, question->no, [this](bool yes) {
-        if (yes && m_phase != Phase::Writing && reasonNotReady().isEmpty())
+    m_target->confirm([this](bool yes) {
+        if (yes && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
             start();
     });
 }
 
 void DeployPage::start()
 {
-    m_phase = Phase::Writing;
+    m_phase = DeployPhase::Writing;
     m_done = 0;
     m_progressDelay.start();
     refresh();
@@ -322,7 +304,7 @@ void DeployPage::start()
 
 void DeployPage::showProgress(int done)
 {
-    if (m_phase != Phase::Writing)
+    if (m_phase != DeployPhase::Writing)
         return;
     m_done = done;
     if (m_progressDelay.isActive())
@@ -332,38 +314,33 @@ void DeployPage::showProgress(int done)
     emit statusChanged();
 }
 
-void DeployPage::finish(DeployEnd end, const DeployMessage &message)
+void DeployPage::finish(DeployPhase end, const DeployMessage &message)
 {
     m_progressDelay.stop();
     if (m_target != m_backups)
         m_backups->readAnew();
-    const bool isWritten = end == DeployEnd::Written;
-    m_phase = isWritten                   ? Phase::Written
-              : end == DeployEnd::Stopped ? Phase::Stopped
-                                          : Phase::Failed;
-    if (isWritten)
+    m_phase = end;
+    m_delivery.reset();
+    if (end == DeployPhase::Written)
         m_delivery = {tr("%1, today %2")
                           .arg(m_target->countText(m_target->count()),
                                locale().toString(QTime::currentTime(), QLocale::ShortFormat)),
                       message};
-    else
-        m_delivery.reset();
     refresh();
-    if (isWritten)
+    if (end == DeployPhase::Written)
         return showDelivery();
-    m_panel->setResultShown(false, false);
-    show(message);
+    m_panel->showMessage(message);
 }
 
 void DeployPage::showDelivery()
 {
-    m_panel->setResultShown(!m_target->folder().isEmpty(), !m_target->paths().isEmpty());
-    show(m_delivery->message);
+    m_panel->showMessage(m_delivery->message, !m_target->folder().isEmpty(),
+                         !m_target->paths().isEmpty());
 }
 
 void DeployPage::goToRemedy()
 {
-    if (m_phase == Phase::Ready && hasErrors())
+    if (m_phase == DeployPhase::Ready && hasErrors())
         emit goToRequested(session().issues().first().where);
     else
         m_target->remedy();
@@ -371,8 +348,8 @@ void DeployPage::goToRemedy()
 
 bool DeployPage::isDelivered() const
 {
-    return m_phase == Phase::Written ||
-           (m_phase == Phase::Ready && m_target->isDone() && !hasErrors());
+    return m_phase == DeployPhase::Written ||
+           (m_phase == DeployPhase::Ready && m_target->isDone() && !hasErrors());
 }
 
 bool DeployPage::hasErrors() const

@@ -8,14 +8,12 @@
 
 #include <functional>
 
-class QLabel;
 class QStackedWidget;
 class QTabBar;
 
 namespace das {
 
 class BackupsTarget;
-class PlannedChanges;
 class RolloutTarget;
 class DeployPanel;
 class DeployPasswords;
@@ -45,22 +43,18 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
-    enum class Phase : quint8 { Ready, Writing, Written, Stopped, Failed };
-
     void addTargets();
     void addTarget(DeployTarget *target);
     DeployTarget *presetTarget() const;
     void choose(DeployTarget *target);
     void chooseAnew(DeployTarget *target);
     void refresh();
-    void refreshButton();
     void showReady();
-    void show(const DeployMessage &message);
     void forget();
     void begin();
     void start();
     void showProgress(int done);
-    void finish(DeployEnd end, const DeployMessage &message);
+    void finish(DeployPhase end, const DeployMessage &message);
     void showDelivery();
     void showTab(int tab);
     void goToRemedy();
@@ -74,7 +68,6 @@ private:
         DeployMessage message;
     };
 
-    QList<DeployTarget *> m_targets;
     DeployTargets *m_ways = nullptr;
     DeployTarget *m_target = nullptr; ///< what is shown
     DeployTarget *m_chosen = nullptr; ///< of the ways
@@ -84,7 +77,7 @@ private:
     DeployPanel *m_panel;
     QTimer m_progressDelay;
     FolderOpener m_openFolder;
-    Phase m_phase = Phase::Ready;
+    DeployPhase m_phase = DeployPhase::Ready;
     int m_done = 0;
     std::optional<Delivery> m_delivery;
     QTabBar *m_tabs;

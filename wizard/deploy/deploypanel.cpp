@@ -1,5 +1,6 @@
 #include "deploy/deploypanel.h"
 
+#include "deploy/deploytarget.h"
 #include "support/literals.h"
 #include "widgets/controls.h"
 #include "widgets/screenreader.h"
@@ -35,20 +36,24 @@ DeployPanel::DeployPanel(QWidget *parent)
     layout->addWidget(m_stack);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     m_stack->setMinimumHeight(Grid(this).g(4));
-    setResultShown(false, false);
-    setRemedy({});
+    showMessage({});
 }
 
-void DeployPanel::showMessage(const QString &iconName, const QString &headline,
-                              const QString &detail)
+void DeployPanel::showMessage(const DeployMessage &message, bool hasFolder, bool hasList)
 {
-    m_icon->setIcon(iconName);
-    m_icon->setVisible(!iconName.isEmpty());
-    m_headline->setText(headline);
-    m_detail->setText(detail);
+    m_open->setVisible(hasFolder);
+    m_copy->setVisible(hasList);
+    m_remedy->setText(message.remedy);
+    m_remedy->setVisible(!message.remedy.isEmpty());
+    m_alternative->setText(message.alternative);
+    m_alternative->setVisible(!message.alternative.isEmpty());
+    m_icon->setIcon(message.icon);
+    m_icon->setVisible(!message.icon.isEmpty());
+    m_headline->setText(message.headline);
+    m_detail->setText(message.detail);
     m_stack->setCurrentIndex(0);
-    if (std::exchange(m_headlineText, headline) != headline)
-        announce(*m_headline, headline);
+    if (std::exchange(m_headlineText, message.headline) != message.headline)
+        announce(*m_headline, message.headline);
 }
 
 void DeployPanel::showProgress(int done, int total, const QString &headline, const QString &detail)
@@ -59,20 +64,6 @@ void DeployPanel::showProgress(int done, int total, const QString &headline, con
     m_bar->setRange(0, total);
     m_bar->setValue(done);
     m_stack->setCurrentIndex(1);
-}
-
-void DeployPanel::setResultShown(bool hasFolder, bool hasList)
-{
-    m_open->setVisible(hasFolder);
-    m_copy->setVisible(hasList);
-}
-
-void DeployPanel::setRemedy(const QString &text, const QString &alternative)
-{
-    m_remedy->setText(text);
-    m_remedy->setVisible(!text.isEmpty());
-    m_alternative->setText(alternative);
-    m_alternative->setVisible(!alternative.isEmpty());
 }
 
 QWidget *DeployPanel::messagePart()

@@ -12,6 +12,7 @@ class QStackedWidget;
 namespace das {
 
 class StateIcon;
+struct DeployMessage;
 
 /// Where the writing stands: what will be, how far it is, what came of it. It is equally high
 /// throughout, so that the table below never moves.
@@ -21,16 +22,10 @@ class DeployPanel : public Panel {
 public:
     explicit DeployPanel(QWidget *parent = nullptr);
 
-    /// `iconName`: empty for none.
-    void showMessage(const QString &iconName, const QString &headline, const QString &detail);
+    /// A finished write has buttons to open its folder, and to copy the list of its paths.
+    void showMessage(const DeployMessage &message, bool hasFolder = false, bool hasList = false);
     /// `detail`: what Stop means.
     void showProgress(int done, int total, const QString &headline, const QString &detail);
-    /// The buttons of a finished write: to open its folder, and to copy the list of its paths.
-    void setResultShown(bool hasFolder, bool hasList);
-    /// A button that leads to what keeps the deed from being done; empty: none.
-    void setRemedy(const QString &text, const QString &alternative = {});
-
-    const QString &headline() const { return m_headlineText; }
 
 signals:
     void stopRequested();

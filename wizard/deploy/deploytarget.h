@@ -10,7 +10,6 @@
 
 #include <atomic>
 #include <memory>
-#include <optional>
 
 class QGridLayout;
 
@@ -28,14 +27,6 @@ struct DeployMessage {
     QString alternative = {}; ///< the same for DeployTarget::alternative()
 };
 
-/// What must be confirmed before the deed.
-struct DeployQuestion {
-    QString text;
-    QString detail;
-    QString yes;
-    QString no;
-};
-
 /// One of the choices of the page.
 struct DeployChoice {
     QString id; ///< "bundles": part of object names, and how the choice is remembered
@@ -43,7 +34,8 @@ struct DeployChoice {
     QString explanation = {};
 };
 
-enum class DeployEnd : quint8 { Written, Stopped, Failed };
+/// Where the deed stands. The last three are its ends.
+enum class DeployPhase : quint8 { Ready, Writing, Written, Stopped, Failed };
 
 /// A way to deliver the cluster, one of those that the Write page offers: its fields, its table,
 /// and the deed. The page owns what all have in common: the choice, the passwords, the panel that
@@ -79,7 +71,8 @@ public:
     /// Everything is as the plan wants it already: the page can be left.
     virtual bool isDone() const { return false; }
     virtual QString action() const = 0; ///< "Create 7 bundles": the text of Next
-    virtual std::optional<DeployQuestion> question() const { return std::nullopt; }
+    /// Asks what must be confirmed before the deed, if anything; `answer` gets whether to do it.
+    virtual void confirm(const std::function<void(bool)> &answer) { answer(true); }
     virtual void start() = 0;
     /// Before the next node.
     virtual void stop() { *m_isStopAsked = true; }
@@ -111,7 +104,7 @@ signals:
     /// What was written is to be taken back.
     void backupsRequested();
     void progressed(int done);
-    void finished(das::DeployEnd end, const das::DeployMessage &message);
+    void finished(das::DeployPhase end, const das::DeployMessage &message);
 
 protected:
     /// Returns the paths that it wrote. It runs on a worker thread: everything by value.

@@ -189,14 +189,14 @@ void FolderTarget::finishWork(const Result<QStringList> &paths)
                                 [](const QString &path) { return path.endsWith(kOlderSuffix); }))
             message.detail +=
                 u' ' + tr("Replaced files are kept, with ~ at the end of their names.");
-        return emit finished(DeployEnd::Written, message);
+        return emit finished(DeployPhase::Written, message);
     }
     showRows();
     if (isStopAsked())
-        return emit finished(DeployEnd::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
-                                                  tr("The folder has not changed.")});
+        return emit finished(DeployPhase::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
+                                                    tr("The folder has not changed.")});
     m_model->setAll(DeployState::Failed);
-    emit finished(DeployEnd::Failed, failed(paths.error()));
+    emit finished(DeployPhase::Failed, failed(paths.error()));
 }
 
 DeployMessage FolderTarget::showWritten()

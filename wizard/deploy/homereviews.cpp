@@ -54,8 +54,8 @@ QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &input)
     });
 }
 
-std::optional<DeployQuestion> questionOfServers(const QList<std::pair<QString, QString>> &homes,
-                                                const ProductProfile *profile)
+void askAboutServers(const QList<std::pair<QString, QString>> &homes, const ProductProfile *profile,
+                     Dialogs &dialogs, const std::function<void(bool)> &answer)
 {
     QStringList running;
     for (const auto &[node, home] :
@@ -66,13 +66,13 @@ std::optional<DeployQuestion> questionOfServers(const QList<std::pair<QString, Q
             running.append(HomesTarget::tr("%1, process %2").arg(node, QString::number(process)));
     }
     if (running.isEmpty())
-        return std::nullopt;
-    return DeployQuestion{
+        return answer(true);
+    dialogs.ask(
         HomesTarget::tr("%n servers are running", nullptr, static_cast<int>(running.size())),
         HomesTarget::tr(
             "%1. Stop them first: a running server would use old and new values at once.")
             .arg(running.join(u"; "_s)),
-        HomesTarget::tr("&Continue anyway"), DeployTarget::tr("Cancel")};
+        HomesTarget::tr("&Continue anyway"), DeployTarget::tr("Cancel"), answer);
 }
 
 } // namespace das

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "apply/applyhomes.h"
-#include "deploy/deploytarget.h"
+#include "page/dialogs.h"
 #include "review/changesjob.h"
 
 #include <QFuture>
@@ -26,8 +26,8 @@ struct HomeReview {
 QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &input);
 
 /// Asks about servers that run in these homes, given with their nodes: one may have been started
-/// since they were read. Nothing where none does.
-std::optional<DeployQuestion> questionOfServers(const QList<std::pair<QString, QString>> &homes,
-                                                const ProductProfile *profile);
+/// since they were read. Where none does, the answer is yes at once.
+void askAboutServers(const QList<std::pair<QString, QString>> &homes, const ProductProfile *profile,
+                     Dialogs &dialogs, const std::function<void(bool)> &answer);
 
 } // namespace das

@@ -160,12 +160,12 @@ QString HomesTarget::action() const
     return count() == 0 ? tr("&Deploy") : tr("&Deploy to %n nodes", nullptr, count());
 }
 
-std::optional<DeployQuestion> HomesTarget::question() const
+void HomesTarget::confirm(const std::function<void(bool)> &answer)
 {
     QList<std::pair<QString, QString>> homes;
     for (const HomeChanges &home : m_toWrite)
         homes.append({home.nodeId, home.home});
-    return questionOfServers(homes, session().profile());
+    askAboutServers(homes, session().profile(), page().dialogs(), answer);
 }
 
 void HomesTarget::start()
@@ -235,15 +235,15 @@ void HomesTarget::finishWork(const Result<QStringList> &paths)
     if (paths) {
         m_written = *paths;
         m_model->setAll(DeployState::Done);
-        return emit finished(DeployEnd::Written, writtenMessage());
+        return emit finished(DeployPhase::Written, writtenMessage());
     }
     m_model->setAll(DeployState::Failed);
     if (isStopAsked())
-        return emit finished(DeployEnd::Stopped,
+        return emit finished(DeployPhase::Stopped,
                              {u"hint"_s, tr("Stopped. Nothing was changed"),
                               tr("All nodes still have their previous files.")});
-    emit finished(DeployEnd::Failed, {u"error"_s, tr("The deployment failed"), paths.error().text(),
-                                      tr("Chec&k again")});
+    emit finished(DeployPhase::Failed, {u"error"_s, tr("The deployment failed"),
+                                        paths.error().text(), tr("Chec&k again")});
 }
 
 DeployMessage HomesTarget::writtenMessage() const

@@ -25,7 +25,7 @@ public:
     void remedy() override;
     bool isDone() const override;
     QString action() const override;
-    std::optional<DeployQuestion> question() const override;
+    void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int done) override;
     int count() const override { return int(m_toWrite.size()); }

@@ -126,13 +126,14 @@ void RolloutTarget::showLog(int row)
         page().dialogs().showText(node.node, details);
 }
 
-std::optional<DeployQuestion> RolloutTarget::question() const
+void RolloutTarget::confirm(const std::function<void(bool)> &answer)
 {
     const int count = m_look->countNotReady();
     if (count == 0 || !m_goesOnFrom.isEmpty())
-        return std::nullopt;
-    return DeployQuestion{tr("%n nodes have issues. Deploy anyway?", nullptr, count),
-                          tr("Servers may fail to start or to join."), tr("&Deploy"), tr("Cancel")};
+        return answer(true);
+    page().dialogs().ask(tr("%n nodes have issues. Deploy anyway?", nullptr, count),
+                         tr("Servers may fail to start or to join."), tr("&Deploy"), tr("Cancel"),
+                         answer);
 }
 
 void RolloutTarget::putBack(const ClusterPlan &plan)
@@ -169,7 +170,7 @@ void RolloutTarget::start()
     m_underWay.begin(session().filePath());
     RolloutAccess access = this->access();
     DeploymentState::of(session()).remember(access);
-    access.ignoresChecks = m_look->countNotReady() > 0; // question() has asked
+    access.ignoresChecks = m_look->countNotReady() > 0; // confirm() has asked
     access.pause = m_isTold ? RolloutPause::None : RolloutPause::Changes;
     access.takesOver = std::exchange(m_takesOver, false);
     ClusterWork work = workOf(session());
@@ -261,26 +262,26 @@ void RolloutTarget::finish()
     const RolloutKind kind = std::exchange(m_kind, RolloutKind::Rollout);
     m_goesOnFrom.clear();
     if (!end)
-        return emit finished(DeployEnd::Failed,
+        return emit finished(DeployPhase::Failed,
                              {u"error"_s, tr("Deployment not started"), end.error().text()});
     m_canPutBack = kind == RolloutKind::PutBack ||
                    (kind == RolloutKind::Rollout && countAt(RolloutStep::Configured) > 0);
     if (end->isDone && kind == RolloutKind::PutBack) {
         m_canPutBack = false;
         m_look->forget();
-        return emit finished(DeployEnd::Stopped, putBack());
+        return emit finished(DeployPhase::Stopped, putBack());
     }
     if (end->isDone) {
         m_isTold = false;
-        return emit finished(DeployEnd::Written, rolledOut());
+        return emit finished(DeployPhase::Written, rolledOut());
     }
     m_takesOver = !end->other.isEmpty();
     if (m_takesOver)
-        return emit finished(DeployEnd::Stopped, taken(end->other));
+        return emit finished(DeployPhase::Stopped, taken(end->other));
     const auto failedNode = std::ranges::find_if(end->nodes, &NodeProgress::hasFailed);
     if (kind == RolloutKind::Rollout && failedNode == end->nodes.end() && isRunningCluster() &&
         !isStopAsked() && !std::exchange(m_isTold, true))
-        return emit finished(DeployEnd::Stopped, told());
+        return emit finished(DeployPhase::Stopped, told());
     const auto isBehind = [this](const NodeProgress &node) {
         return node.group > 0 && node.step < RolloutStep::Joined &&
                !m_look->leftOut().contains(node.node);
@@ -289,8 +290,8 @@ void RolloutTarget::finish()
         next != end->nodes.end() && kind == RolloutKind::Rollout)
         m_goesOnFrom = next->node;
     if (failedNode == end->nodes.end())
-        return emit finished(DeployEnd::Stopped, stopped());
-    emit finished(DeployEnd::Failed, failed(*failedNode));
+        return emit finished(DeployPhase::Stopped, stopped());
+    emit finished(DeployPhase::Failed, failed(*failedNode));
 }
 
 /// What is due where servers run, before it is begun.

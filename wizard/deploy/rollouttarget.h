@@ -32,7 +32,7 @@ public:
     void remedy() override;
     void alternative() override;
     QString action() const override;
-    std::optional<DeployQuestion> question() const override;
+    void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     void stop() override;
     QString showProgress(int done) override;
