@@ -206,7 +206,8 @@ private slots:
     void arcTurnsWhileABundleIsPacked()
     {
         // A table of its own: the page sets its rows anew whenever it learns of something.
-        DeployModel model({u"Bundle"_s, u"Size"_s, true});
+        DeployModel model(u"Bundle"_s,
+                          {.title = u"Size"_s, .text = &DeployRow::last, .isNumber = true});
         model.setRows({{u"receiver1.zip"_s}, {u"receiver2.zip"_s}, {u"dashboard.zip"_s}});
         QTableView table;
         table.setModel(&model);

@@ -11,7 +11,8 @@ AnsibleTarget::AnsibleTarget(PlanPage &page, PlanSession &session)
                     tr("Inventory and playbooks that deploy the bundles, start the nodes and "
                        "restore backups.")},
                    {u"ansibleFolderEdit"_s, u"chooseAnsibleFolderButton"_s, u"ansibleTable"_s,
-                    tr("Files for Ansible"), tr("File"), tr("Folder for the Ansible files")})
+                    tr("Files for Ansible"), tr("File"), tr("Folder for the Ansible files"),
+                    tr("Preparing host %1 of %2: %3"), tr("The Ansible files were not created")})
 {
 }
 
@@ -60,19 +61,6 @@ DeployMessage AnsibleTarget::written(const QString &size) const
 {
     return {u"ok"_s, tr("Ansible files for %n hosts created", nullptr, count()),
             tr("In %1, %2. Follow the steps in README.md.").arg(folder(), size)};
-}
-
-DeployMessage AnsibleTarget::failed(const Error &error) const
-{
-    return {u"error"_s, tr("The Ansible files were not created"), error.text()};
-}
-
-QString AnsibleTarget::progressText(int done) const
-{
-    return tr("Preparing host %1 of %2: %3")
-        .arg(done + 1)
-        .arg(count())
-        .arg(plan().nodes.value(done).id);
 }
 
 } // namespace das

@@ -21,8 +21,6 @@ protected:
     Work work(const QString &folder) const override;
     DeployMessage planned() const override;
     DeployMessage written(const QString &size) const override;
-    DeployMessage failed(const Error &error) const override;
-    QString progressText(int done) const override;
 };
 
 } // namespace das

@@ -8,7 +8,6 @@
 #include "widgets/secondarylabel.h"
 #include "widgets/statedelegate.h"
 
-#include <QHeaderView>
 #include <QLocale>
 #include <QPushButton>
 #include <QtConcurrentRun>
@@ -22,46 +21,34 @@ namespace {
 constexpr int kLeastTimes = 3;
 constexpr int kMaxTimes = 5;
 
-/// A table that is only looked at and chosen from.
-PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
-                   const QString &accessibleName, int wideColumn)
+QString homeCountOf(const BackupRow &row)
 {
-    auto *table = new PlanTable(objectName);
-    table->setAccessibleName(accessibleName);
-    table->setModel(model);
-    table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->horizontalHeader()->setStretchLastSection(false);
-    table->horizontalHeader()->setSectionResizeMode(wideColumn, QHeaderView::Stretch);
-    return table;
+    return QLocale().toString(row.homes);
+}
+
+QString fileCountOf(const BackupRow &row)
+{
+    return row.files == 0 ? QString() : QLocale().toString(row.files);
 }
 
 } // namespace
 
 BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"backups"_s, tr("Backups")}),
-      m_times(new RowsModel<BackupRow>(
-          {{.title = tr("Created"), .text = &BackupRow::when},
-           {.title = tr("Deployment"), .text = &BackupRow::what},
-           {.title = tr("Nodes"),
-            .text = [](const BackupRow &row) { return QLocale().toString(row.homes); },
-            .isNumber = true},
-           {.title = tr("Files"),
-            .text =
-                [](const BackupRow &row) {
-                    return row.files == 0 ? QString() : QLocale().toString(row.files);
-                },
-            .isNumber = true}},
-          this)),
+      m_times(
+          new RowsModel<BackupRow>({{.title = tr("Created"), .text = &BackupRow::when},
+                                    {.title = tr("Deployment"), .text = &BackupRow::what},
+                                    {.title = tr("Nodes"), .text = homeCountOf, .isNumber = true},
+                                    {.title = tr("Files"), .text = fileCountOf, .isNumber = true}},
+                                   this)),
       m_model(new BackupsModel(this)),
       m_fields(new QWidget),
-      m_timesTable(newList(m_times, u"backupTimesTable"_s, tr("Backups"), 1)),
-      m_table(newList(m_model, u"backupHomesTable"_s, tr("Nodes to restore"),
+      m_timesTable(newList(m_times, u"backupTimesTable"_s, tr("Backups"), {22, 0, 9, 9}, 1)),
+      m_table(newList(m_model, u"backupHomesTable"_s, tr("Nodes to restore"), {20, 0, 9, 36},
                       BackupsModel::FilesColumn)),
       m_showChanges(newButton(tr("Show &changes"), u"showBackupChangesButton"_s))
 {
     addFields();
-    m_timesTable->setLeastWidths({22, 0, 9, 9});
-    m_table->setLeastWidths({20, 0, 9, 36});
     m_table->setItemDelegateForColumn(BackupsModel::EditedColumn, new StateDelegate(m_table));
     connect(m_table, &PlanTable::chooseRequested, this, &BackupsTarget::toggleSelected);
     connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
@@ -76,11 +63,6 @@ void BackupsTarget::readAnew()
 {
     if (!isWorking())
         read(m_wanted);
-}
-
-void BackupsTarget::chooseNewest()
-{
-    read(kNewestTime);
 }
 
 std::optional<ClusterPlan> BackupsTarget::rolloutToPutBack() const
@@ -130,7 +112,8 @@ DeployMessage BackupsTarget::ready() const
         return {{},
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
-    const QList<BackupHome> edited = editedHomes();
+    QList<BackupHome> edited = chosenHomes();
+    edited.removeIf([](const BackupHome &home) { return home.editedAt.isEmpty(); });
     if (edited.isEmpty())
         return {{}, headline, tr("The current files are kept in a backup, so you can undo this.")};
     const BackupHome &first = edited.first();
@@ -269,13 +252,6 @@ QList<BackupHome> BackupsTarget::chosenHomes() const
 {
     QList<BackupHome> homes = m_model->rows();
     homes.removeIf([](const BackupHome &home) { return !home.isChosen; });
-    return homes;
-}
-
-QList<BackupHome> BackupsTarget::editedHomes() const
-{
-    QList<BackupHome> homes = chosenHomes();
-    homes.removeIf([](const BackupHome &home) { return home.editedAt.isEmpty(); });
     return homes;
 }
 

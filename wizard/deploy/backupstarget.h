@@ -21,7 +21,7 @@ public:
     int timeCount() const { return int(m_found.times.size()); }
     /// Reads the backups anew.
     void readAnew();
-    void chooseNewest();
+    void chooseNewest() { read(kNewestTime); }
     /// Where a deployment is to be put back: the plan of that time, of the ticked nodes. That is
     /// done over SSH.
     std::optional<ClusterPlan> rolloutToPutBack() const;
@@ -48,7 +48,6 @@ private:
     void showChanges();
     void finishWork(const Result<QStringList> &homes) override;
     QList<BackupHome> chosenHomes() const;
-    QList<BackupHome> editedHomes() const;
     QString chosenTime() const;
 
     RowsModel<BackupRow> *m_times;

@@ -17,7 +17,8 @@ BundlesTarget::BundlesTarget(PlanPage &page, PlanSession &session)
                    {u"bundles"_s, tr("Node bund&les"),
                     tr("One zip per node, or Ansible playbooks, for someone else to run.")},
                    {u"writeFolderEdit"_s, u"chooseFolderButton"_s, u"bundlesTable"_s, tr("Bundles"),
-                    tr("Bundle"), tr("Folder for the bundles")}),
+                    tr("Bundle"), tr("Folder for the bundles"), tr("Creating bundle %1 of %2: %3"),
+                    tr("The bundles were not created")}),
       m_whole(new QCheckBox)
 {
     m_whole->setObjectName(u"wholePacksCheck"_s);
@@ -78,8 +79,9 @@ QList<DeployRow> BundlesTarget::rows() const
 
 DeployTarget::Work BundlesTarget::work(const QString &folder) const
 {
+    const bool isWhole = m_whole->isChecked() && m_whole->isEnabled();
     return [input = workOf(session()), folder,
-            isWhole = isWhole()](const Progress &progress) -> Result<QStringList> {
+            isWhole](const Progress &progress) -> Result<QStringList> {
         return writeBundles(input, folder, progress,
                             isWhole ? BundleKind::WholePack : BundleKind::ChangedFiles)
             .map([](const WrittenExport &written) { return written.paths; });
@@ -105,24 +107,6 @@ DeployMessage BundlesTarget::written(const QString &size) const
             u' ' + tr("The nodes also need %1.").arg(QLocale().createSeparatedList(jars));
     }
     return message;
-}
-
-DeployMessage BundlesTarget::failed(const Error &error) const
-{
-    return {u"error"_s, tr("The bundles were not created"), error.text()};
-}
-
-QString BundlesTarget::progressText(int done) const
-{
-    return tr("Creating bundle %1 of %2: %3")
-        .arg(done + 1)
-        .arg(count())
-        .arg(plan().nodes.value(done).id);
-}
-
-bool BundlesTarget::isWhole() const
-{
-    return m_whole->isChecked() && m_whole->isEnabled();
 }
 
 } // namespace das

@@ -57,13 +57,12 @@ QString filesOf(const DeployRow &row)
 
 } // namespace
 
-DeployModel::DeployModel(const DeployColumns &columns, QObject *parent)
-    : RowsModel(
-          {{columns.name, &DeployRow::name},
-           {tr("State"), stateTextOf},
-           {.title = tr("Files"), .text = filesOf, .isNumber = true},
-           {.title = columns.last, .text = &DeployRow::last, .isNumber = columns.lastIsNumber}},
-          parent)
+DeployModel::DeployModel(const QString &name, const RowColumn<DeployRow> &last, QObject *parent)
+    : RowsModel({{name, &DeployRow::name},
+                 {tr("State"), stateTextOf},
+                 {.title = tr("Files"), .text = filesOf, .isNumber = true},
+                 last},
+                parent)
 {
 }
 

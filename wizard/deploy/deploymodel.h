@@ -17,13 +17,6 @@ struct DeployRow {
     bool operator==(const DeployRow &) const = default;
 };
 
-/// The titles of the columns that differ.
-struct DeployColumns {
-    QString name;
-    QString last;
-    bool lastIsNumber = false;
-};
-
 /// The table of the Write page.
 class DeployModel : public RowsModel<DeployRow> {
     Q_OBJECT
@@ -31,7 +24,8 @@ class DeployModel : public RowsModel<DeployRow> {
 public:
     enum Column : int { NameColumn, StateColumn, FilesColumn, LastColumn };
 
-    explicit DeployModel(const DeployColumns &columns, QObject *parent = nullptr);
+    /// `name`: the title of the first column. The last one shows DeployRow::last.
+    DeployModel(const QString &name, const RowColumn<DeployRow> &last, QObject *parent = nullptr);
 
     /// Rows before `row` are done, it is being written, those behind it wait; rows that are left
     /// out stay so and do not count.

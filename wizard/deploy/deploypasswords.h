@@ -1,10 +1,9 @@
 #pragma once
 
+#include <QMap>
 #include <QWidget>
 
-class QGridLayout;
 class QLabel;
-class QLineEdit;
 
 namespace das {
 
@@ -22,17 +21,8 @@ public:
     void showMissing(bool areNeeded);
 
 private:
-    void add(const QString &label, QLineEdit *field, const QString &key);
-
-    struct Row {
-        QString key; ///< of missingSecrets()
-        QLabel *label;
-        QLineEdit *field;
-    };
-
     PlanSession &m_session;
-    QGridLayout *m_grid;
-    QList<Row> m_rows;
+    QMap<QString, QLabel *> m_labels; ///< by the name of the password; the field is the buddy
 };
 
 } // namespace das

@@ -61,18 +61,26 @@ QString DeployTarget::stopText() const
     return tr("If you stop, no incomplete files remain.");
 }
 
-PlanTable *DeployTarget::newTable(DeployModel *model, const QString &objectName,
-                                  const QString &accessibleName, const QList<qreal> &leastWidths)
+PlanTable *DeployTarget::newList(QAbstractItemModel *model, const QString &objectName,
+                                 const QString &accessibleName, const QList<qreal> &leastWidths,
+                                 int wideColumn)
 {
     auto *table = new PlanTable(objectName);
     table->setAccessibleName(accessibleName);
     table->setModel(model);
-    table->setItemDelegateForColumn(DeployModel::StateColumn, new StateDelegate(table));
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     table->setLeastWidths(leastWidths);
-    QHeaderView *header = table->horizontalHeader();
-    header->setStretchLastSection(false);
-    header->setSectionResizeMode(DeployModel::StateColumn, QHeaderView::Stretch);
+    table->horizontalHeader()->setStretchLastSection(false);
+    table->horizontalHeader()->setSectionResizeMode(wideColumn, QHeaderView::Stretch);
+    return table;
+}
+
+PlanTable *DeployTarget::newTable(DeployModel *model, const QString &objectName,
+                                  const QString &accessibleName, const QList<qreal> &leastWidths)
+{
+    PlanTable *table =
+        newList(model, objectName, accessibleName, leastWidths, DeployModel::StateColumn);
+    table->setItemDelegateForColumn(DeployModel::StateColumn, new StateDelegate(table));
     return table;
 }
 
@@ -86,6 +94,15 @@ QGridLayout *DeployTarget::newFieldGrid(QWidget *parent)
     fields->setColumnMinimumWidth(0, grid.x(kLabelWidth));
     fields->setColumnStretch(1, 1);
     return fields;
+}
+
+QLabel *DeployTarget::addField(QGridLayout *grid, int row, const QString &label, QWidget *field)
+{
+    auto *text = new QLabel(label);
+    text->setBuddy(field);
+    grid->addWidget(text, row, 0);
+    grid->addWidget(field, row, 1);
+    return text;
 }
 
 void DeployTarget::alignLabels(const QList<QWidget *> &widgets)

@@ -11,7 +11,9 @@
 #include <atomic>
 #include <memory>
 
+class QAbstractItemModel;
 class QGridLayout;
+class QLabel;
 
 namespace das {
 
@@ -91,6 +93,8 @@ public:
 
     /// The grid of labels, fields and buttons of the page.
     static QGridLayout *newFieldGrid(QWidget *parent);
+    /// Puts a field into such a grid, behind the label that is returned.
+    static QLabel *addField(QGridLayout *grid, int row, const QString &label, QWidget *field);
     /// Makes the labels of these widgets equally wide, as far as they have such a grid.
     static void alignLabels(const QList<QWidget *> &widgets);
 
@@ -121,7 +125,11 @@ protected:
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
     PlanPage &page() const { return m_page; }
-    /// A table that shows `model`.
+    /// A table that is only looked at and chosen from; `wideColumn` takes what the others leave.
+    static PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
+                              const QString &accessibleName, const QList<qreal> &leastWidths,
+                              int wideColumn);
+    /// Such a table of what is written.
     static PlanTable *newTable(DeployModel *model, const QString &objectName,
                                const QString &accessibleName, const QList<qreal> &leastWidths);
 

@@ -11,7 +11,6 @@
 #include <QDirIterator>
 #include <QFileInfo>
 #include <QGridLayout>
-#include <QLabel>
 #include <QLineEdit>
 #include <QLocale>
 #include <QPushButton>
@@ -63,13 +62,15 @@ QString folderKey(const QObject &edit)
 FolderTarget::FolderTarget(PlanPage &page, PlanSession &session, const DeployChoice &choice,
                            const FolderTargetNames &names)
     : DeployTarget(page, session, choice),
+      m_names(names),
       m_changes(PlannedChanges::of(session)),
-      m_model(new DeployModel({names.column, tr("Size"), true}, this)),
+      m_model(new DeployModel(
+          names.column, {.title = tr("Size"), .text = &DeployRow::last, .isNumber = true}, this)),
       m_fields(new QWidget),
       m_grid(newFieldGrid(m_fields)),
       m_table(newTable(m_model, names.table, names.tableName, {30, 30, 12, 14}))
 {
-    addFolderField(names);
+    addFolderField();
     connect(&m_changes, &PlannedChanges::changed, this, [this] {
         if (!m_table->isVisible())
             return;
@@ -123,7 +124,7 @@ QString FolderTarget::showProgress(int done)
 {
     if (m_model->rowCount() > count()) // a row for each node, and the cluster folder
         m_model->setWriting(done);
-    return progressText(done);
+    return m_names.progress.arg(done + 1).arg(count()).arg(plan().nodes.value(done).id);
 }
 
 QString FolderTarget::folder() const
@@ -140,22 +141,19 @@ QStringList FolderTarget::paths() const
     return paths;
 }
 
-void FolderTarget::addFolderField(const FolderTargetNames &names)
+void FolderTarget::addFolderField()
 {
     m_folder = new QLineEdit;
-    m_folder->setObjectName(names.edit);
+    m_folder->setObjectName(m_names.edit);
     setHelp(*m_folder,
             tr("The files are created here, on this computer. They are not copied to the nodes."));
-    auto *label = new QLabel(tr("&Folder"));
-    label->setBuddy(m_folder);
-    QPushButton *choose = newButton(tr("Choos&e..."), names.choose);
-    connect(choose, &QPushButton::clicked, this, [this, names] {
-        page().dialogs().chooseFolder(names.dialog, choice().id,
+    QPushButton *choose = newButton(tr("Choos&e..."), m_names.choose);
+    connect(choose, &QPushButton::clicked, this, [this] {
+        page().dialogs().chooseFolder(m_names.dialog, choice().id,
                                       [this](const QString &path) { m_folder->setText(path); });
     });
     connect(m_folder, &QLineEdit::textChanged, this, &DeployTarget::outdated);
-    m_grid->addWidget(label, 0, 0);
-    m_grid->addWidget(m_folder, 0, 1);
+    addField(m_grid, 0, tr("&Folder"), m_folder);
     m_grid->addWidget(choose, 0, 2);
 }
 
@@ -196,7 +194,7 @@ void FolderTarget::finishWork(const Result<QStringList> &paths)
         return emit finished(DeployPhase::Stopped, {u"hint"_s, tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
     m_model->setAll(DeployState::Failed);
-    emit finished(DeployPhase::Failed, failed(paths.error()));
+    emit finished(DeployPhase::Failed, {u"error"_s, m_names.failure, paths.error().text()});
 }
 
 DeployMessage FolderTarget::showWritten()

@@ -19,6 +19,8 @@ struct FolderTargetNames {
     QString tableName; ///< for screen readers
     QString column;    ///< title of the first column
     QString dialog;    ///< title of the dialog that chooses the folder
+    QString progress;  ///< "Creating bundle %1 of %2: %3"
+    QString failure;   ///< the headline if nothing was written
 };
 
 /// A target that writes files of all nodes into a folder of the user's choice, from the stock pack.
@@ -49,19 +51,18 @@ protected:
     virtual DeployMessage planned() const = 0;
     /// `size`: of all that was written, in words.
     virtual DeployMessage written(const QString &size) const = 0;
-    virtual DeployMessage failed(const Error &error) const = 0;
-    virtual QString progressText(int done) const = 0;
 
     const PlannedChanges &changes() const { return m_changes; }
     QGridLayout *fieldGrid() const { return m_grid; }
-    void showRows();
 
 private:
-    void addFolderField(const FolderTargetNames &names);
+    void addFolderField();
+    void showRows();
     void proposeFolder();
     void finishWork(const Result<QStringList> &paths) override;
     DeployMessage showWritten();
 
+    FolderTargetNames m_names;
     PlannedChanges &m_changes;
     DeployModel *m_model;
     QWidget *m_fields;

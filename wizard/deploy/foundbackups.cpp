@@ -18,29 +18,27 @@ namespace das {
 
 namespace {
 
-QString dateText(const QDateTime &when)
+/// `today` and `yesterday` get the time of day.
+QString dateText(const QDateTime &when, const QString &today, const QString &yesterday)
 {
-    return QLocale().toString(when, QLocale::ShortFormat);
-}
-
-/// "Today, 14:21"
-QString whenText(const QDateTime &when)
-{
-    const QString time = QLocale().toString(when.time(), QLocale::ShortFormat);
     const qint64 days = when.date().daysTo(QDate::currentDate());
-    return days == 0   ? Text::tr("Today, %1").arg(time)
-           : days == 1 ? Text::tr("Yesterday, %1").arg(time)
-                       : dateText(when);
+    if (days != 0 && days != 1)
+        return QLocale().toString(when, QLocale::ShortFormat);
+    return (days == 0 ? today : yesterday)
+        .arg(QLocale().toString(when.time(), QLocale::ShortFormat));
 }
 
 /// "today, 14:21": inside a sentence.
 QString momentText(const QDateTime &when)
 {
-    const QString time = QLocale().toString(when.time(), QLocale::ShortFormat);
-    const qint64 days = when.date().daysTo(QDate::currentDate());
-    return days == 0   ? Text::tr("today, %1").arg(time)
-           : days == 1 ? Text::tr("yesterday, %1").arg(time)
-                       : dateText(when);
+    return dateText(when, Text::tr("today, %1"), Text::tr("yesterday, %1"));
+}
+
+BackupRow backupRow(const QString &name, const QDateTime &time, const QString &what,
+                    qsizetype homes)
+{
+    const QString when = dateText(time, Text::tr("Today, %1"), Text::tr("Yesterday, %1"));
+    return {name, time, when, momentText(time), what, static_cast<int>(homes)};
 }
 
 QJsonObject planOf(const BackupTime &time)
@@ -137,12 +135,7 @@ QList<BackupRow> rowsOf(const QList<BackupTime> &times, const QList<RolloutRecor
         const BackupTime &time = times[i];
         if (isOfRollout(time, records))
             continue;
-        BackupRow row{.name = time.name,
-                      .time = time.time,
-                      .when = whenText(time.time),
-                      .moment = momentText(time.time),
-                      .what = whatWasWritten(i, times),
-                      .homes = static_cast<int>(time.sets.size())};
+        BackupRow row = backupRow(time.name, time.time, whatWasWritten(i, times), time.sets.size());
         for (const BackupSet &set : time.sets)
             row.files += static_cast<int>(set.files.size());
         rows.append(row);
@@ -155,19 +148,15 @@ QList<BackupRow> rowsOf(const QList<RolloutRecord> &records)
     QList<BackupRow> rows;
     for (qsizetype i = 0; i < records.size(); ++i) {
         const RolloutRecord &record = records[i];
-        const QDateTime time = record.time.toLocalTime();
         const auto count = static_cast<int>(record.nodes.size());
         const QString difference = i + 1 == records.size()
                                        ? QString()
                                        : differenceOf(planOf(records[i + 1]), planOf(record));
         const QString what = Text::tr("Deployed to %n nodes over SSH", nullptr, count);
-        BackupRow row{.name = record.file,
-                      .time = time,
-                      .when = whenText(time),
-                      .moment = momentText(time),
-                      .what = difference.isEmpty() ? what : u"%1: %2"_s.arg(what, difference),
-                      .homes = count,
-                      .rolledOut = record.plan};
+        BackupRow row =
+            backupRow(record.file, record.time.toLocalTime(),
+                      difference.isEmpty() ? what : u"%1: %2"_s.arg(what, difference), count);
+        row.rolledOut = record.plan;
         row.rolledOut->nodes.removeIf(
             [&record](const NodePlan &node) { return !record.nodes.contains(node.id); });
         rows.append(row);

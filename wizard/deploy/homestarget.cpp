@@ -31,23 +31,28 @@ bool isBlocked(const HomeReview &review)
     return review.isHere && !review.isWritable();
 }
 
-/// Icon and words of a home before the deed.
-std::pair<DeployState, QString> stateOf(const HomeReview &review)
+/// A home before the deed.
+DeployRow homeRowOf(const HomeReview &review)
 {
+    const HomeChanges &changes = review.changes;
+    const auto row = [&changes](DeployState state, const QString &text) {
+        return DeployRow{changes.nodeId, text, QDir::toNativeSeparators(changes.home),
+                         changes.files.size(), state};
+    };
     if (!review.isHere)
-        return {DeployState::LeftOut, review.changes.home.isEmpty()
-                                          ? HomesTarget::tr("no installation folder in the plan")
-                                          : HomesTarget::tr("not on this computer")};
+        return row(DeployState::LeftOut, changes.home.isEmpty()
+                                             ? HomesTarget::tr("no installation folder in the plan")
+                                             : HomesTarget::tr("not on this computer"));
     if (review.isInterrupted)
-        return {DeployState::Failed, HomesTarget::tr("earlier deployment interrupted")};
+        return row(DeployState::Failed, HomesTarget::tr("earlier deployment interrupted"));
     if (review.problem)
-        return {DeployState::Failed, review.problem->text()};
-    if (review.changes.files.isEmpty())
-        return {DeployState::LeftOut, HomesTarget::tr("up to date")};
+        return row(DeployState::Failed, review.problem->text());
+    if (changes.files.isEmpty())
+        return row(DeployState::LeftOut, HomesTarget::tr("up to date"));
     if (review.server != 0)
-        return {DeployState::Warned,
-                HomesTarget::tr("server is running (process %1)").arg(review.server)};
-    return {DeployState::Planned, HomesTarget::tr("will be changed")};
+        return row(DeployState::Warned,
+                   HomesTarget::tr("server is running (process %1)").arg(review.server));
+    return row(DeployState::Planned, HomesTarget::tr("will be changed"));
 }
 
 } // namespace
@@ -57,7 +62,7 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
                    {u"homes"_s, tr("On this compu&ter"),
                     tr("Changes the installation folders on this computer and keeps a backup.")}),
       m_restore(new HomeRestore(this)),
-      m_model(new DeployModel({tr("Node"), tr("Installation folder"), false}, this)),
+      m_model(new DeployModel(tr("Node"), {tr("Installation folder"), &DeployRow::last}, this)),
       m_table(newTable(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40}))
 {
     connect(m_restore, &HomeRestore::finished, this, [this] {
@@ -102,7 +107,8 @@ QString HomesTarget::reasonNotReady() const
         return tr("Restoring the files");
     if (!interrupted().isEmpty())
         return tr("Restore the interrupted deployment first");
-    if (const auto blocked = static_cast<int>(countOf(isBlocked)); blocked > 0)
+    if (const auto blocked = static_cast<int>(std::ranges::count_if(m_reviews, isBlocked));
+        blocked > 0)
         return tr("%n nodes cannot be changed", nullptr, blocked);
     return m_toWrite.isEmpty() ? tr("All nodes on this computer are up to date") : QString();
 }
@@ -120,7 +126,7 @@ DeployMessage HomesTarget::ready() const
     if (blocked != m_reviews.cend())
         return {u"error"_s, tr("%1 cannot be changed").arg(blocked->changes.nodeId),
                 blocked->problem->text(), tr("Chec&k again")};
-    const qsizetype away = countOf(isAway);
+    const qsizetype away = std::ranges::count_if(m_reviews, isAway);
     if (!m_reviews.isEmpty() && away == m_reviews.size())
         return {u"hint"_s, tr("No node is installed on this computer"),
                 tr("Check the installation folders on the Nodes and roles page. For other hosts, "
@@ -143,7 +149,8 @@ void HomesTarget::remedy()
         m_restore->start(homes, page().dialogs());
         return emit changed();
     }
-    if (m_reading == Reading::Done && !m_reviews.isEmpty() && countOf(isAway) == m_reviews.size())
+    if (m_reading == Reading::Done && !m_reviews.isEmpty() &&
+        std::ranges::all_of(m_reviews, isAway))
         return emit page().goToRequested(u"nodes/0/home"_s);
     outdate();
     emit outdated();
@@ -151,8 +158,8 @@ void HomesTarget::remedy()
 
 bool HomesTarget::isDone() const
 {
-    return m_reading == Reading::Done && !m_reviews.isEmpty() &&
-           countOf(isSame) + countOf(isAway) == m_reviews.size() && countOf(isSame) > 0;
+    return m_reading == Reading::Done && std::ranges::any_of(m_reviews, isSame) &&
+           m_toWrite.isEmpty() && std::ranges::none_of(m_reviews, isBlocked);
 }
 
 QString HomesTarget::action() const
@@ -170,7 +177,10 @@ void HomesTarget::confirm(const std::function<void(bool)> &answer)
 
 void HomesTarget::start()
 {
-    ApplyMarker::begin(homesToWrite());
+    QStringList homes;
+    for (const HomeChanges &home : std::as_const(m_toWrite))
+        homes.append(home.home);
+    ApplyMarker::begin(homes);
     startWork([changes = m_toWrite,
                planJson = planToJson(plan())](const Progress &progress) -> Result<QStringList> {
         const Result<QList<AppliedHome>> applied = applyToHomes(changes, planJson, progress);
@@ -209,23 +219,14 @@ void HomesTarget::adopt(const QList<HomeReview> &reviews)
     m_reading = Reading::Done;
     m_reviews = reviews;
     m_toWrite.clear();
+    QList<DeployRow> rows;
     for (const HomeReview &review : reviews) {
+        rows.append(homeRowOf(review));
         if (review.isWritable() && !isSame(review))
             m_toWrite.append(review.changes);
     }
-    showRows();
-    emit changed();
-}
-
-void HomesTarget::showRows()
-{
-    QList<DeployRow> rows;
-    for (const HomeReview &review : std::as_const(m_reviews)) {
-        const auto [state, text] = stateOf(review);
-        rows.append({review.changes.nodeId, text, QDir::toNativeSeparators(review.changes.home),
-                     review.changes.files.size(), state});
-    }
     m_model->setRows(rows);
+    emit changed();
 }
 
 void HomesTarget::finishWork(const Result<QStringList> &paths)
@@ -235,7 +236,12 @@ void HomesTarget::finishWork(const Result<QStringList> &paths)
     if (paths) {
         m_written = *paths;
         m_model->setAll(DeployState::Done);
-        return emit finished(DeployPhase::Written, writtenMessage());
+        return emit finished(
+            DeployPhase::Written,
+            {u"ok"_s, tr("Deployed to %n nodes", nullptr, count()),
+             tr("%1 files changed. You can restore the previous files at any time.")
+                 .arg(m_written.size()),
+             tr("&Restore...")});
     }
     m_model->setAll(DeployState::Failed);
     if (isStopAsked())
@@ -246,14 +252,6 @@ void HomesTarget::finishWork(const Result<QStringList> &paths)
                                         paths.error().text(), tr("Chec&k again")});
 }
 
-DeployMessage HomesTarget::writtenMessage() const
-{
-    return {u"ok"_s, tr("Deployed to %n nodes", nullptr, count()),
-            tr("%1 files changed. You can restore the previous files at any time.")
-                .arg(m_written.size()),
-            tr("&Restore...")};
-}
-
 QStringList HomesTarget::interrupted() const
 {
     QStringList homes;
@@ -262,19 +260,6 @@ QStringList HomesTarget::interrupted() const
             homes.append(review.changes.home);
     }
     return homes;
-}
-
-QStringList HomesTarget::homesToWrite() const
-{
-    QStringList homes;
-    for (const HomeChanges &home : m_toWrite)
-        homes.append(home.home);
-    return homes;
-}
-
-qsizetype HomesTarget::countOf(bool (*isOne)(const HomeReview &)) const
-{
-    return std::ranges::count_if(m_reviews, isOne);
 }
 
 } // namespace das

@@ -38,12 +38,8 @@ private:
     enum class Reading : quint8 { Outdated, Running, Done };
 
     void adopt(const QList<HomeReview> &reviews);
-    void showRows();
     void finishWork(const Result<QStringList> &paths) override;
-    DeployMessage writtenMessage() const;
     QStringList interrupted() const;
-    QStringList homesToWrite() const;
-    qsizetype countOf(bool (*isOne)(const HomeReview &)) const;
 
     HomeRestore *m_restore;
     DeployModel *m_model;

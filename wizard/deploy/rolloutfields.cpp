@@ -6,7 +6,6 @@
 
 #include <QCheckBox>
 #include <QGridLayout>
-#include <QLabel>
 #include <QLineEdit>
 
 namespace das {
@@ -21,10 +20,7 @@ RolloutFields::RolloutFields(const RolloutAccess &last)
         edit->setPlaceholderText(shown);
         edit->setMaximumWidth(Grid(this).x(36));
         setHelp(*edit, help);
-        auto *text = new QLabel(label);
-        text->setBuddy(edit);
-        grid->addWidget(text, row, 0);
-        grid->addWidget(edit, row, 1);
+        DeployTarget::addField(grid, row, label, edit);
         return edit;
     };
     m_user = add(0, RolloutTarget::tr("SSH us&er"), u"rolloutUserEdit"_s,

@@ -1,7 +1,6 @@
 #include "deploy/rollouttarget.h"
 
 #include "deploy/nodecheckrun.h"
-#include "deploy/rolloutfields.h"
 #include "deploy/rolloutmodel.h"
 #include "export/ansible.h"
 #include "probe/preparedatabases.h"
@@ -10,7 +9,6 @@
 #include "widgets/plantable.h"
 #include "widgets/statedelegate.h"
 
-#include <QHeaderView>
 #include <QtConcurrent>
 
 #include <algorithm>
@@ -33,7 +31,6 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
         m_table->setItemDelegateForColumn(column, new StateDelegate(m_table));
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_table->setLeastWidths({6, 14, 9, 9, 9, 9, 20});
-    m_table->horizontalHeader()->setStretchLastSection(true);
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
     connect(m_fields, &RolloutFields::edited, this, &DeployTarget::changed);
@@ -51,11 +48,6 @@ RolloutTarget::~RolloutTarget()
     m_watcher.waitForFinished(); // Ansible ends with what it has begun
 }
 
-QWidget *RolloutTarget::fields()
-{
-    return m_fields;
-}
-
 void RolloutTarget::refresh()
 {
     m_goesOnFrom.clear();
@@ -63,7 +55,7 @@ void RolloutTarget::refresh()
     m_isTold = false;
     m_takesOver = false;
     if (canLook())
-        m_look->follow(workOf(session()), access());
+        m_look->follow(workOf(session()), m_fields->access());
     m_model->setRows(canLook() ? m_look->nodes() : RolloutProgress(plan()).nodes());
 }
 
@@ -168,7 +160,9 @@ void RolloutTarget::start()
 {
     m_fields->setEnabled(false);
     m_underWay.begin(session().filePath());
-    RolloutAccess access = this->access();
+    RolloutAccess access = m_fields->access();
+    access.acceptedKeys = m_look->acceptedKeys();
+    access.leftOut = m_look->leftOut();
     DeploymentState::of(session()).remember(access);
     access.ignoresChecks = m_look->countNotReady() > 0; // confirm() has asked
     access.pause = m_isTold ? RolloutPause::None : RolloutPause::Changes;
@@ -238,14 +232,6 @@ int RolloutTarget::count() const
     return int(plan().nodes.size() - m_look->leftOut().size());
 }
 
-RolloutAccess RolloutTarget::access() const
-{
-    RolloutAccess access = m_fields->access();
-    access.acceptedKeys = m_look->acceptedKeys();
-    access.leftOut = m_look->leftOut();
-    return access;
-}
-
 void RolloutTarget::show(const QList<NodeProgress> &nodes)
 {
     m_model->setRows(nodes);
@@ -264,10 +250,9 @@ void RolloutTarget::finish()
     if (!end)
         return emit finished(DeployPhase::Failed,
                              {u"error"_s, tr("Deployment not started"), end.error().text()});
-    m_canPutBack = kind == RolloutKind::PutBack ||
-                   (kind == RolloutKind::Rollout && countAt(RolloutStep::Configured) > 0);
+    m_canPutBack =
+        kind == RolloutKind::PutBack ? !end->isDone : countAt(RolloutStep::Configured) > 0;
     if (end->isDone && kind == RolloutKind::PutBack) {
-        m_canPutBack = false;
         m_look->forget();
         return emit finished(DeployPhase::Stopped, putBack());
     }

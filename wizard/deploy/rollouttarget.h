@@ -1,6 +1,7 @@
 #pragma once
 
 #include "deploy/deploytarget.h"
+#include "deploy/rolloutfields.h"
 #include "deploy/rolloutmarker.h"
 #include "session/deploymentstate.h"
 
@@ -8,7 +9,6 @@
 
 namespace das {
 
-class RolloutFields;
 class NodeCheckRun;
 class RolloutModel;
 
@@ -24,7 +24,7 @@ public:
     /// Puts back the nodes of that plan, which was deployed before, once the user agrees.
     void putBack(const ClusterPlan &plan);
 
-    QWidget *fields() override;
+    QWidget *fields() override { return m_fields; }
     PlanTable *table() override { return m_table; }
     void refresh() override;
     QString reasonNotReady() const override;
@@ -40,7 +40,6 @@ public:
     int count() const override;
 
 private:
-    RolloutAccess access() const;
     void show(const QList<NodeProgress> &nodes);
     void finish();
     void askToPutBack();
