@@ -280,7 +280,7 @@ private slots:
         QStringList homes;
         for (const NodePlan &node : sample.plan.nodes)
             homes.append(node.home);
-        ApplyMarker::begin(homes);
+        markHomesUnderWay(homes);
         HomeRestore restore;
         restore.offerLeftBehind(sample.driver.dialogs());
         QVERIFY(sample.driver.dialogs().shown.last().contains(u"7 nodes"_s));

@@ -8,6 +8,7 @@
 #include "widgets/secondarylabel.h"
 #include "widgets/statedelegate.h"
 
+#include <QDialog>
 #include <QLocale>
 #include <QPushButton>
 #include <QtConcurrentRun>
@@ -152,7 +153,7 @@ void BackupsTarget::start()
     QStringList homes;
     for (const BackupHome &home : chosenHomes())
         homes.append(home.home);
-    ApplyMarker::begin(homes);
+    markHomesUnderWay(homes);
     startWork([homes, name = m_found.times[m_found.chosen].name](const Progress &progress) {
         return restoreBackup(name, homes, progress);
     });
@@ -222,14 +223,14 @@ void BackupsTarget::toggleSelected()
 
 void BackupsTarget::showChanges()
 {
-    auto *dialog = new RestorePreview(m_model->rows(), m_fields->window());
+    QDialog *dialog = newRestorePreview(m_model->rows(), m_fields->window());
     dialog->setWindowTitle(tr("Files to restore: %1").arg(chosenTime()));
     dialog->open();
 }
 
 void BackupsTarget::finishWork(const Result<QStringList> &homes)
 {
-    ApplyMarker::end();
+    unmarkHomesUnderWay();
     const QString time = chosenTime();
     read({}); // nothing is chosen: Next would take it back again
     m_timesTable->setFocus();

@@ -52,7 +52,7 @@ DeployPage::DeployPage(PlanSession &session)
     DeployTarget::alignLabels(grids);
     body()->addSpacing(Grid(this).g(1.0 / 3));
     body()->addWidget(m_panel);
-    m_access = new ClusterAccess(session);
+    m_access = newClusterAccess(session);
     body()->addWidget(m_access);
     body()->addSpacing(Grid(this).g(1.0 / 3));
     body()->addWidget(m_tables, 1);

@@ -34,9 +34,10 @@ void HomeRestore::start(const QStringList &homes, Dialogs &dialogs)
 
 void HomeRestore::offerLeftBehind(Dialogs &dialogs)
 {
-    const QStringList homes = ApplyMarker::leftBehind();
+    const QStringList marked = QSettings().value(kHomesUnderWayKey).toStringList();
+    const QStringList homes = interruptedHomes(marked).value_or(marked);
     if (homes.isEmpty())
-        return ApplyMarker::end();
+        return unmarkHomesUnderWay();
     dialogs.ask(
         tr("The deployment to %n nodes was interrupted", nullptr, static_cast<int>(homes.size())),
         tr("They may have both old and new files. Restore the previous files.") + u"\n\n"_s +
@@ -85,23 +86,16 @@ void HomeRestore::askAboutEdited(const QList<EditedFile> &files)
         });
 }
 
-void ApplyMarker::begin(const QStringList &homes)
+void markHomesUnderWay(const QStringList &homes)
 {
     QSettings settings;
     settings.setValue(kHomesUnderWayKey, homes);
     settings.sync(); // it must be on the disk before the first home is touched
 }
 
-void ApplyMarker::end()
+void unmarkHomesUnderWay()
 {
     QSettings().remove(kHomesUnderWayKey);
-}
-
-QStringList ApplyMarker::leftBehind()
-{
-    const QStringList homes = QSettings().value(kHomesUnderWayKey).toStringList();
-    const Result<QStringList> interrupted = interruptedHomes(homes);
-    return interrupted ? *interrupted : homes;
 }
 
 } // namespace das

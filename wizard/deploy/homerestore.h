@@ -39,12 +39,7 @@ private:
 
 /// Remembers which homes are being written, so that the next start knows of a run that did not come
 /// to its end.
-class ApplyMarker {
-public:
-    static void begin(const QStringList &homes);
-    static void end();
-    /// Those that an interrupted run left half written.
-    static QStringList leftBehind();
-};
+void markHomesUnderWay(const QStringList &homes);
+void unmarkHomesUnderWay();
 
 } // namespace das

@@ -180,7 +180,7 @@ void HomesTarget::start()
     QStringList homes;
     for (const HomeChanges &home : std::as_const(m_toWrite))
         homes.append(home.home);
-    ApplyMarker::begin(homes);
+    markHomesUnderWay(homes);
     startWork([changes = m_toWrite,
                planJson = planToJson(plan())](const Progress &progress) -> Result<QStringList> {
         const Result<QList<AppliedHome>> applied = applyToHomes(changes, planJson, progress);
@@ -231,7 +231,7 @@ void HomesTarget::adopt(const QList<HomeReview> &reviews)
 
 void HomesTarget::finishWork(const Result<QStringList> &paths)
 {
-    ApplyMarker::end();
+    unmarkHomesUnderWay();
     m_reading = Reading::Outdated;
     if (paths) {
         m_written = *paths;

@@ -1,8 +1,10 @@
 #include "deploy/restorepreview.h"
 
 #include "review/diffview.h"
+#include "support/text.h"
 #include "widgets/controls.h"
 
+#include <QDialog>
 #include <QDialogButtonBox>
 #include <QFileInfo>
 #include <QListWidget>
@@ -11,50 +13,58 @@
 
 namespace das {
 
-RestorePreview::RestorePreview(const QList<BackupHome> &homes, QWidget *parent)
-    : QDialog(parent),
-      m_diff(new DiffView)
+namespace {
+
+void showRestoredFile(DiffView &diff, const QString &home, const RestoredFile &file)
 {
-    setAttribute(Qt::WA_DeleteOnClose);
-    m_diff->setAccessibleName(tr("Changes in the file"));
-    const Grid grid(this);
+    const Result<FileChange> change = restoredFileChange(home, file);
+    if (!change)
+        diff.showNote(change.error().text());
+    else if (change->isBinary)
+        diff.showNote(Text::tr("This is not a text file. It is replaced completely."));
+    else
+        diff.show(diffOf(home, *change, Passwords::Masked));
+}
+
+} // namespace
+
+QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
+{
+    auto *dialog = new QDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    auto *diff = new DiffView;
+    diff->setAccessibleName(Text::tr("Changes in the file"));
+    const Grid grid(dialog);
     auto *files = new QListWidget;
     files->setObjectName(u"wayBackFiles"_s);
-    files->setAccessibleName(tr("Files"));
+    files->setAccessibleName(Text::tr("Files"));
+    QList<std::pair<QString, RestoredFile>> shown; // with their homes
     for (const BackupHome &home : homes) {
         for (const RestoredFile &file : home.files) {
-            m_files.append({home.home, file});
+            shown.append({home.home, file});
             auto *item = new QListWidgetItem(
-                tr("%1: %2").arg(home.node, QFileInfo(file.file.path).fileName()), files);
+                Text::tr("%1: %2").arg(home.node, QFileInfo(file.file.path).fileName()), files);
             item->setToolTip(file.file.path);
         }
     }
     followItemViewPalette(*files);
-    connect(files, &QListWidget::currentRowChanged, this, &RestorePreview::show);
+    QObject::connect(files, &QListWidget::currentRowChanged, diff, [diff, shown](int row) {
+        const auto &[home, file] = shown[row];
+        showRestoredFile(*diff, home, file);
+    });
     auto *splitter = new QSplitter;
     splitter->addWidget(files);
-    splitter->addWidget(m_diff);
+    splitter->addWidget(diff);
     splitter->setStretchFactor(1, 1);
     splitter->setSizes({grid.x(40), grid.x(100)});
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    auto *layout = new QVBoxLayout(this);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    auto *layout = new QVBoxLayout(dialog);
     layout->addWidget(splitter, 1);
     layout->addWidget(buttons);
-    resize(grid.x(140), grid.g(34));
+    dialog->resize(grid.x(140), grid.g(34));
     files->setCurrentRow(0);
-}
-
-void RestorePreview::show(int row)
-{
-    const auto &[home, file] = m_files[row];
-    const Result<FileChange> change = restoredFileChange(home, file);
-    if (!change)
-        m_diff->showNote(change.error().text());
-    else if (change->isBinary)
-        m_diff->showNote(tr("This is not a text file. It is replaced completely."));
-    else
-        m_diff->show(diffOf(home, *change, Passwords::Masked));
+    return dialog;
 }
 
 } // namespace das

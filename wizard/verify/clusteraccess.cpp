@@ -3,6 +3,7 @@
 #include "export/clientsteps.h"
 #include "runbook/commandblock.h"
 #include "session/plansession.h"
+#include "support/text.h"
 #include "widgets/controls.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"
@@ -14,24 +15,25 @@
 
 namespace das {
 
-ClusterAccess::ClusterAccess(const PlanSession &session)
+QWidget *newClusterAccess(const PlanSession &session)
 {
-    setObjectName(u"clusterAccess"_s);
-    auto *column = newLayout<QVBoxLayout>(this);
+    auto *access = new QWidget;
+    access->setObjectName(u"clusterAccess"_s);
+    auto *column = newLayout<QVBoxLayout>(access);
     auto *row = new WrappingRow(1.0 / 2);
     column->addLayout(row);
     const auto addPage = [&](const QString &text, const QString &name, auto urlOf) {
         QPushButton *button = newButton(text, name);
-        connect(button, &QPushButton::clicked, this, [&session, urlOf] {
+        QObject::connect(button, &QPushButton::clicked, access, [&session, urlOf] {
             QDesktopServices::openUrl(QUrl(urlOf(*session.profile(), session.plan())));
         });
         row->addWidget(button);
     };
-    addPage(tr("Open dashboard"), u"openDashboardButton"_s, dashboardUrl);
-    addPage(tr("Open console"), u"openConsoleButton"_s, consoleUrl);
+    addPage(Text::tr("Open dashboard"), u"openDashboardButton"_s, dashboardUrl);
+    addPage(Text::tr("Open console"), u"openConsoleButton"_s, consoleUrl);
     QPushButton *copy =
-        newButton(tr("Copy settings for publishers"), u"copyPublishersButton"_s, u"copy"_s);
-    connect(copy, &QPushButton::clicked, this, [&session, copy] {
+        newButton(Text::tr("Copy settings for publishers"), u"copyPublishersButton"_s, u"copy"_s);
+    QObject::connect(copy, &QPushButton::clicked, access, [&session, copy] {
         QStringList parts;
         for (const RunbookStep &step : clientSteps(*session.profile(), session.plan()))
             parts += {step.title, step.note, step.text};
@@ -39,8 +41,9 @@ ClusterAccess::ClusterAccess(const PlanSession &session)
     });
     row->addWidget(copy);
     row->addStretch();
-    column->addWidget(new SecondaryLabel(tr(
+    column->addWidget(new SecondaryLabel(Text::tr(
         "Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.")));
+    return access;
 }
 
 } // namespace das

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QWidget>
+class QWidget;
 
 namespace das {
 
@@ -8,11 +8,6 @@ class PlanSession;
 
 /// The ways into a running cluster: its dashboards, its console, and the settings for those who
 /// send events.
-class ClusterAccess : public QWidget {
-    Q_OBJECT
-
-public:
-    explicit ClusterAccess(const PlanSession &session);
-};
+QWidget *newClusterAccess(const PlanSession &session);
 
 } // namespace das

@@ -81,7 +81,7 @@ VerifyPage::VerifyPage(PlanSession &session)
             [this] { copyAndSay(reportOf(m_logs->verdicts()), m_copy); });
     connect(m_save, &QPushButton::clicked, this, &VerifyPage::saveReport);
     body()->addWidget(m_summary);
-    m_access = new ClusterAccess(session);
+    m_access = newClusterAccess(session);
     body()->addWidget(m_access);
     body()->addWidget(m_causes);
     addTable();
