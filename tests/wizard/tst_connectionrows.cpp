@@ -94,13 +94,13 @@ private slots:
         ConnectionTest test =
             testOf(mysqlTask({{u"A"_s}, {u"Connections"_s}}), TestState::Done, {Passed, Failed});
         test.reports[1].facts = {{u"advised"_s, 2200}};
-        QVERIFY(rowsOfChecks({test})[1].fix == ConnectionFix::CopySetting);
+        QCOMPARE(rowsOfChecks({test})[1].fixLabel, u"Copy setting"_s);
         test.isStale = true;
         for (const ConnectionRow &row : rowsOfChecks({test}) + rowsOfTargets({test}, 5)) {
             QCOMPARE(row.icon, u"todo"_s);
             QCOMPARE(row.word, u"test outdated"_s);
             QVERIFY(row.isPale);
-            QVERIFY(row.fix == ConnectionFix::None);
+            QVERIFY(row.fixLabel.isEmpty());
         }
     }
 
@@ -171,7 +171,7 @@ private slots:
                                  {u"notCreatable"_s, QJsonArray{u"b"_s}}};
         QCOMPARE(rowsOfChecks({test})[0].databases, QStringList{u"a"_s});
         test.reports[0].facts[u"notCreatable"_s] = QJsonArray{u"a"_s, u"b"_s};
-        QVERIFY(rowsOfChecks({test})[0].fix == ConnectionFix::None);
+        QVERIFY(rowsOfChecks({test})[0].fixLabel.isEmpty());
     }
 };
 

@@ -19,19 +19,7 @@ namespace das {
 
 namespace {
 
-/// How many steps of the test are over, of how many.
-std::pair<qsizetype, qsizetype> progressOf(const QList<ConnectionTest> &tests,
-                                           ConnectionPanelSetup::Rows rows)
-{
-    qsizetype done = 0;
-    qsizetype all = 0;
-    for (const ConnectionTest &test : tests) {
-        const bool byCheck = rows == ConnectionPanelSetup::Rows::Checks;
-        all += byCheck ? test.task.checks.size() : 1;
-        done += byCheck ? test.reports.size() : (test.state == TestState::Running ? 0 : 1);
-    }
-    return {done, all};
-}
+constexpr qsizetype kMaxTargetRows = 12;
 
 } // namespace
 
@@ -44,8 +32,6 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetu
       m_status(new SecondaryLabel),
       m_results(new ConnectionResults)
 {
-    if (m_setup.startText.isEmpty())
-        m_setup.startText = tr("Test connect&ion");
     m_button->setToolTip(tr("Ctrl+T"));
     m_status->setObjectName(u"testConnectionStatus"_s);
     m_status->setScale(0.9);
@@ -118,14 +104,13 @@ void ConnectionPanel::refresh()
     m_button->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
     m_button->setText(isRunning                ? tr("Sto&p test")
                       : now.testedAt.isValid() ? tr("Test aga&in")
-                                               : m_setup.startText);
+                                               : tr("Test connect&ion"));
     m_button->setEnabled(now.targets > 0);
     m_status->setText(statusText(now));
     m_status->setAccessibleName(m_status->text());
-    const QList<ConnectionRow> rows = m_setup.makeRows ? m_setup.makeRows(tests)
-                                      : m_setup.rows == ConnectionPanelSetup::Rows::Checks
-                                          ? rowsOfChecks(tests)
-                                          : rowsOfTargets(tests, m_setup.mostRows);
+    const QList<ConnectionRow> rows = m_setup.makeRows     ? m_setup.makeRows(tests)
+                                      : m_setup.isByTarget ? rowsOfTargets(tests, kMaxTargetRows)
+                                                           : rowsOfChecks(tests);
     m_results->setRows(rows);
     m_results->setVisible(!rows.isEmpty());
     const bool hasEnded = std::exchange(m_wasRunning, isRunning) && !isRunning;
@@ -143,7 +128,13 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
         return tr("Enter the password to test the connection.");
     if (!m_note.isEmpty())
         return m_note;
-    const auto [done, all] = progressOf(m_tests.tests(m_setup.probes), m_setup.rows);
+    qsizetype done = 0;
+    qsizetype all = 0;
+    for (const ConnectionTest &test : m_tests.tests(m_setup.probes)) {
+        all += m_setup.isByTarget ? 1 : test.task.checks.size();
+        done +=
+            m_setup.isByTarget ? (test.state == TestState::Running ? 0 : 1) : test.reports.size();
+    }
     const QString text = progressText(counts, done, all, m_setup.untouched);
     return text.isEmpty() ? tr("Not tested") : text;
 }
@@ -160,16 +151,11 @@ void ConnectionPanel::announceEnd(const ConnectionCounts &counts)
 
 void ConnectionPanel::fix(const ConnectionRow &row)
 {
-    switch (row.fix) {
-    case ConnectionFix::CreateDatabases:
+    if (!row.databases.isEmpty()) {
         emit createRequested(row.databases);
-        break;
-    case ConnectionFix::CopySetting:
+    } else if (!row.setting.isEmpty()) {
         QApplication::clipboard()->setText(row.setting);
         showNote(tr("Copied: %1").arg(row.setting));
-        break;
-    case ConnectionFix::None:
-        break;
     }
 }
 

@@ -14,14 +14,11 @@ class SecondaryLabel;
 
 /// What a page tests, and how it tells.
 struct ConnectionPanelSetup {
-    enum class Rows : quint8 { Checks, Targets };
 
-    QStringList probes; ///< names: "hbase"
-    Rows rows = Rows::Checks;
-    qsizetype mostRows = 12; ///< of Rows::Targets
+    QStringList probes;      ///< names: "hbase"
+    bool isByTarget = false; ///< rows and progress are of targets, not of their checks
     QString untouched;       ///< "Nothing on the server was changed."
-    QString startText = {};  ///< of the button; "Test connection" if empty
-    /// The rows of the panel, in place of `rows`.
+    /// The rows of the panel, in place of the usual ones.
     std::function<QList<ConnectionRow>(const QList<ConnectionTest> &)> makeRows = {};
 };
 

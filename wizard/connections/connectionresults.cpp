@@ -102,7 +102,7 @@ void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &
     widgets.hint->setText(row.hint);
     widgets.hint->setVisible(!row.hint.isEmpty());
     widgets.fix->setText(row.fixLabel);
-    widgets.fix->setVisible(row.fix != ConnectionFix::None);
+    widgets.fix->setVisible(!row.fixLabel.isEmpty());
     widgets.duration->setText(row.duration);
     for (SecondaryLabel *text : {widgets.title, widgets.text})
         text->setSecondary(row.isPale);

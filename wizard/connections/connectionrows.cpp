@@ -40,16 +40,11 @@ void setPending(ConnectionRow &row, TestState state, bool isNext)
 {
     if (state != TestState::Running) {
         row.text = Text::tr("not tested: stopped");
-        setLook(row, u"skipped"_s, Text::tr("skipped"));
-    } else if (isNext) {
-        row.text = Text::tr("testing");
-        row.icon = u"running"_s;
-        row.word = row.text;
-    } else {
-        row.text = Text::tr("waiting");
-        row.icon = u"todo"_s;
-        row.word = row.text;
+        return setStatus(row, ProbeStatus::Skipped);
     }
+    row.icon = isNext ? u"running"_s : u"todo"_s;
+    row.text = isNext ? Text::tr("testing") : Text::tr("waiting");
+    row.word = row.text;
 }
 
 void setFix(ConnectionRow &row, const ProbeReport &report)
@@ -64,11 +59,9 @@ void setFix(ConnectionRow &row, const ProbeReport &report)
     const int connections =
         report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
     if (!row.databases.isEmpty()) {
-        row.fix = ConnectionFix::CreateDatabases;
         row.fixLabel =
             Text::tr("Create %n databases...", nullptr, static_cast<int>(row.databases.size()));
     } else if (connections > 0) {
-        row.fix = ConnectionFix::CopySetting;
         row.fixLabel = Text::tr("Copy setting");
         row.setting = u"max_connections = %1"_s.arg(connections);
     }
@@ -76,21 +69,12 @@ void setFix(ConnectionRow &row, const ProbeReport &report)
 
 ConnectionRow rowOf(const ProbeReport &report, bool isPale)
 {
-    ConnectionRow row;
-    row.isPale = isPale;
-    row.title = report.title;
-    row.text = report.summary;
-    row.hint = report.hint;
+    ConnectionRow row{
+        .title = report.title, .text = report.summary, .hint = report.hint, .isPale = isPale};
     row.duration = report.status == ProbeStatus::Skipped ? QString() : durationText(report.took);
     setStatus(row, report.status);
     setFix(row, report);
     return row;
-}
-
-const ProbeReport *reportOf(const ConnectionTest &test, const QString &check)
-{
-    const auto found = std::ranges::find(test.reports, check, &ProbeReport::check);
-    return found == test.reports.end() ? nullptr : &*found;
 }
 
 std::chrono::milliseconds timeOf(const ConnectionTest &test)
@@ -120,10 +104,9 @@ QString withTarget(const ConnectionTest &test, const QString &found)
 /// One row for a target of which nothing is wrong, or of which nothing is known yet.
 ConnectionRow rowOfTarget(const ConnectionTest &test)
 {
-    ConnectionRow row;
-    row.isPale = test.isStale;
-    row.title = probeTitle(test.task.probe);
-    row.toolTip = everythingIn(test);
+    ConnectionRow row{.title = probeTitle(test.task.probe),
+                      .toolTip = everythingIn(test),
+                      .isPale = test.isStale};
     QStringList found;
     for (const ProbeReport &report : test.reports) {
         if (report.status == ProbeStatus::Passed && !found.contains(report.summary))
@@ -134,8 +117,7 @@ ConnectionRow rowOfTarget(const ConnectionTest &test)
         row.text = test.task.target + u", "_s + row.text;
         return row;
     }
-    const ProbeStatus worst = worstStatus(test.reports);
-    setStatus(row, worst);
+    setStatus(row, worstStatus(test.reports));
     if (found.isEmpty() && !test.reports.isEmpty())
         found.append(test.reports.first().summary);
     row.text = withTarget(test, found.join("; "_L1));
@@ -161,13 +143,11 @@ QList<ConnectionRow> rowsOfTarget(const ConnectionTest &test)
 /// So many rows that look like this one.
 ConnectionRow rowOfRest(const ConnectionRow &like, const QString &words)
 {
-    ConnectionRow row;
-    row.icon = like.icon;
-    row.word = like.word;
-    row.isPale = like.isPale;
-    row.title = like.title;
-    row.text = words;
-    return row;
+    return {.icon = like.icon,
+            .word = like.word,
+            .title = like.title,
+            .text = words,
+            .isPale = like.isPale};
 }
 
 bool isQuiet(const ConnectionRow &row)
@@ -215,13 +195,13 @@ QList<ConnectionRow> rowsOfChecks(const QList<ConnectionTest> &tests)
             continue;
         bool isNext = true;
         for (const ProbeCheck &check : test.task.checks) {
-            if (const ProbeReport *report = reportOf(test, check.id)) {
+            const auto report = std::ranges::find(test.reports, check.id, &ProbeReport::check);
+            if (report != test.reports.end()) {
                 rows.append(rowOf(*report, test.isStale));
                 continue;
             }
-            ConnectionRow row;
-            row.isPale = test.isStale && test.state != TestState::Running;
-            row.title = check.title;
+            ConnectionRow row{.title = check.title,
+                              .isPale = test.isStale && test.state != TestState::Running};
             setPending(row, test.state, std::exchange(isNext, false));
             rows.append(row);
         }

@@ -4,22 +4,18 @@
 
 namespace das {
 
-/// What can be done about a report with one click.
-enum class ConnectionFix : quint8 { None, CreateDatabases, CopySetting };
-
 /// One row of a panel of results.
 struct ConnectionRow {
-    QString icon; ///< of resources/icons
-    QString word; ///< what the icon says: "passed"
-    QString title;
-    QString text;     ///< what was found
-    QString hint;     ///< what to do; empty if nothing
-    QString duration; ///< empty while it is not known
-    QString toolTip;  ///< everything that was found, where the text is less
-    ConnectionFix fix = ConnectionFix::None;
-    QString fixLabel;
-    QStringList databases; ///< what ConnectionFix::CreateDatabases creates
-    QString setting;       ///< what ConnectionFix::CopySetting copies
+    QString icon = {}; ///< of resources/icons
+    QString word = {}; ///< what the icon says: "passed"
+    QString title = {};
+    QString text = {};          ///< what was found
+    QString hint = {};          ///< what to do; empty if nothing
+    QString duration = {};      ///< empty while it is not known
+    QString toolTip = {};       ///< everything that was found, where the text is less
+    QString fixLabel = {};      ///< of the button that does something about it; empty: none
+    QStringList databases = {}; ///< what that button creates
+    QString setting = {};       ///< or what it copies
     bool isPale = false;
 
     bool operator==(const ConnectionRow &) const = default;

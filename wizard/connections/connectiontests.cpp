@@ -52,6 +52,13 @@ bool ConnectionTests::Run::isRunning() const
         tests, [](const ConnectionTest &test) { return test.state == TestState::Running; });
 }
 
+void ConnectionTests::Run::cancel()
+{
+    for (const auto &watcher : watchers)
+        watcher->future().cancel();
+    watchers.clear(); // what still comes is not wanted
+}
+
 ConnectionTests &ConnectionTests::of(PlanSession &session)
 {
     auto *found = session.findChild<ConnectionTests *>({}, Qt::FindDirectChildrenOnly);
@@ -70,20 +77,15 @@ ConnectionTests::ConnectionTests(PlanSession &session)
     connect(&m_notice, &QTimer::timeout, this, &ConnectionTests::changed);
     m_taskDelay.setSingleShot(true);
     m_taskDelay.setInterval(kTaskDelay);
-    connect(&m_taskDelay, &QTimer::timeout, this, [this] {
+    const auto renew = [this] {
         outdate();
         emit changed();
-    });
+    };
+    connect(&m_taskDelay, &QTimer::timeout, this, renew);
     connect(&session, &PlanSession::planChanged, &m_taskDelay, qOverload<>(&QTimer::start));
     connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::forgetAll);
-    connect(&session, &PlanSession::secretsChanged, this, [this] {
-        outdate();
-        emit changed();
-    });
+    connect(&session, &PlanSession::secretsChanged, this, renew);
 }
-
-/// The runner ends what still runs.
-ConnectionTests::~ConnectionTests() = default;
 
 void ConnectionTests::setTaskSource(const TaskSource &source)
 {
@@ -169,9 +171,7 @@ void ConnectionTests::stop(const QStringList &probes)
         if (found == m_runs.end())
             continue;
         Run &run = found->second;
-        for (const auto &watcher : run.watchers)
-            watcher->future().cancel();
-        run.watchers.clear(); // what still comes is not wanted
+        run.cancel();
         for (qsizetype i = 0; i < run.tests.size(); ++i)
             endTest(probe, i, TestState::Stopped);
     }
@@ -186,10 +186,8 @@ void ConnectionTests::outdate()
 
 void ConnectionTests::forgetAll()
 {
-    for (const auto &[probe, run] : m_runs) {
-        for (const auto &watcher : run.watchers)
-            watcher->future().cancel();
-    }
+    for (auto &[probe, run] : m_runs)
+        run.cancel();
     m_runs.clear();
     outdate();
 }
@@ -240,8 +238,7 @@ QStringList ConnectionTests::chosen(const QStringList &probes) const
 void ConnectionTests::startProbe(const QString &probe)
 {
     Run &run = m_runs[probe];
-    for (const auto &watcher : run.watchers)
-        watcher->future().cancel();
+    run.cancel();
     run = {};
     run.scope = probeScope(probe, input());
     run.clock.start();

@@ -54,7 +54,6 @@ class ConnectionTests : public QObject {
 public:
     using TaskSource = std::function<QList<ProbeTask>(const ProbeInput &)>;
 
-    ~ConnectionTests() override;
     /// The one of this session, which owns it.
     static ConnectionTests &of(PlanSession &session);
     /// In place of the tasks of the catalog.
@@ -91,6 +90,7 @@ private:
         std::chrono::milliseconds took{};
 
         bool isRunning() const;
+        void cancel();
     };
 
     explicit ConnectionTests(PlanSession &session);
@@ -113,7 +113,7 @@ private:
     mutable bool m_tasksAreCurrent = false;
     QTimer m_notice;
     QTimer m_taskDelay;
-    ProbeRunner m_runner;
+    ProbeRunner m_runner; ///< ends what still runs when it is destroyed
     std::map<QString, Run> m_runs;
 };
 

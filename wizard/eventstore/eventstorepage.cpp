@@ -46,7 +46,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_form->addWidget(m_hosts);
     m_form->addWidget(m_issues);
     m_connection = addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
-                                       .rows = ConnectionPanelSetup::Rows::Targets,
+                                       .isByTarget = true,
                                        .untouched = tr("Nothing was changed.")});
     m_form->addWidget(new QWidget, 1); // takes the room that the cards would share
 }
