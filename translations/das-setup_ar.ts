@@ -7898,6 +7898,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>قيمة -Xms هنا ليست رقمًا؛ غيّر حجم الكومة في هذا الملف</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>هذا الملف ليس نصًا: يُستبدل كاملًا.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>فرق الملف</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>الملفات</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>فتح لوحة المعلومات</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>فتح وحدة التحكم</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>نسخ إعدادات الناشرين</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>سجّل الدخول بالمستخدم AdminUser من user-mgt.xml: في الأصل admin وكلمة المرور admin.</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8273,17 +8301,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>استعادة العقدة %1 من %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>لا عقد</numerusform>
-            <numerusform>عقدة واحدة</numerusform>
-            <numerusform>عقدتان</numerusform>
-            <numerusform>%n عقد</numerusform>
-            <numerusform>%n عقدة</numerusform>
-            <numerusform>%n عقدة</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>ملفات كل عقدة قبل عملية النشر.</translation>
@@ -8618,25 +8635,6 @@ before: %2</source>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>كل التغييرات في ملفات العقد. لم يُنشر شيء بعد.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>فتح لوحة المعلومات</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>فتح وحدة التحكم</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>نسخ إعدادات الناشرين</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>سجّل الدخول بالمستخدم AdminUser من user-mgt.xml: في الأصل admin وكلمة المرور admin.</translation>
     </message>
 </context>
 <context>
@@ -9126,6 +9124,17 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>إلغاء</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>لا عقد</numerusform>
+            <numerusform>عقدة واحدة</numerusform>
+            <numerusform>عقدتان</numerusform>
+            <numerusform>%n عقد</numerusform>
+            <numerusform>%n عقدة</numerusform>
+            <numerusform>%n عقدة</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9777,17 +9786,6 @@ before: %2</source>
             <numerusform>%n خوادم تعمل</numerusform>
             <numerusform>%n خادمًا يعمل</numerusform>
             <numerusform>%n خادم يعمل</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>لا عقد</numerusform>
-            <numerusform>عقدة واحدة</numerusform>
-            <numerusform>عقدتان</numerusform>
-            <numerusform>%n عقد</numerusform>
-            <numerusform>%n عقدة</numerusform>
-            <numerusform>%n عقدة</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10982,25 +10980,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>فرق الملف</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>الملفات</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>هذا الملف ليس نصًا: يُستبدل كاملًا.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -11173,17 +11152,6 @@ before: %2</source>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>يتوقف بعد الخطوة الحالية. تواصل الخوادم العاملة عملها.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>لا عقد</numerusform>
-            <numerusform>عقدة واحدة</numerusform>
-            <numerusform>عقدتان</numerusform>
-            <numerusform>%n عقد</numerusform>
-            <numerusform>%n عقدة</numerusform>
-            <numerusform>%n عقدة</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

@@ -7830,6 +7830,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>-Xms ist hier keine Zahl; ändern Sie die Heap-Größe in dieser Datei</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Diese Datei ist kein Text: Sie wird als Ganzes ersetzt.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>Diff der Datei</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>Dashboard öffnen</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>Konsole öffnen</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>Einstellungen für Publisher kopieren</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Melden Sie sich als AdminUser aus user-mgt.xml an: ursprünglich admin mit dem Passwort admin.</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8177,13 +8205,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>Knoten %1 von %2 wird wiederhergestellt</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>Die Dateien jedes Knotens vor einer Bereitstellung.</translation>
@@ -8490,25 +8511,6 @@ vorher: %2</translation>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Alle Änderungen an den Dateien der Knoten. Noch wurde nichts bereitgestellt.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>Dashboard öffnen</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>Konsole öffnen</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>Einstellungen für Publisher kopieren</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>Melden Sie sich als AdminUser aus user-mgt.xml an: ursprünglich admin mit dem Passwort admin.</translation>
     </message>
 </context>
 <context>
@@ -8970,6 +8972,13 @@ vorher: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n Knoten</numerusform>
+            <numerusform>%n Knoten</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9589,13 +9598,6 @@ vorher: %2</translation>
         <translation>
             <numerusform>%n Server läuft</numerusform>
             <numerusform>%n Server laufen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10686,25 +10688,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diff der Datei</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Diese Datei ist kein Text: Sie wird als Ganzes ersetzt.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10865,13 +10848,6 @@ vorher: %2</translation>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>Stoppt nach dem laufenden Schritt. Laufende Server laufen weiter.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n Knoten</numerusform>
-            <numerusform>%n Knoten</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

@@ -187,13 +187,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n nodes restored to the files before %1</source>
         <translation>
             <numerusform>%n node restored to the files before %1</numerusform>
@@ -305,6 +298,16 @@
     </message>
 </context>
 <context>
+    <name>das::DeployTarget</name>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>das::EventStorePage</name>
     <message numerus="yes">
         <source>HBase, %n ZooKeepers</source>
@@ -366,13 +369,6 @@
         <translation>
             <numerusform>%n server is running</numerusform>
             <numerusform>%n servers are running</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -606,13 +602,6 @@
         <translation>
             <numerusform>&amp;Deploy to %n node</numerusform>
             <numerusform>&amp;Deploy to %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
         </translation>
     </message>
     <message numerus="yes">

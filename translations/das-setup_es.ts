@@ -7830,6 +7830,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>-Xms no es un número aquí; cambie el tamaño del heap en este archivo</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Este archivo no es texto: se reemplaza entero.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>Diferencia del archivo</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Archivos</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>Abrir panel</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>Abrir consola</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>Copiar ajustes para publicadores</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Inicie sesión como el AdminUser de user-mgt.xml: originalmente admin, con la contraseña admin.</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8177,13 +8205,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>Restaurando el nodo %1 de %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>Los archivos de cada nodo antes de un despliegue.</translation>
@@ -8490,25 +8511,6 @@ antes: %2</translation>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Todos los cambios en los archivos de los nodos. Aún no se ha desplegado nada.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>Abrir panel</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>Abrir consola</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>Copiar ajustes para publicadores</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>Inicie sesión como el AdminUser de user-mgt.xml: originalmente admin, con la contraseña admin.</translation>
     </message>
 </context>
 <context>
@@ -8970,6 +8972,13 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n nodo</numerusform>
+            <numerusform>%n nodos</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9589,13 +9598,6 @@ antes: %2</translation>
         <translation>
             <numerusform>%n servidor está en marcha</numerusform>
             <numerusform>%n servidores están en marcha</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10686,25 +10688,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diferencia del archivo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Archivos</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este archivo no es texto: se reemplaza entero.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10865,13 +10848,6 @@ antes: %2</translation>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>Se detiene tras el paso actual. Los servidores en marcha siguen funcionando.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nodo</numerusform>
-            <numerusform>%n nodos</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

@@ -7828,7 +7828,35 @@
     </message>
     <message>
         <source>-Xms is not a number here; change the heap size in this file</source>
-        <translation>-Xms n’est pas un nombre ici ; modifiez la taille du tas dans ce fichier</translation>
+        <translation>-Xms n’est pas un nombre ici&#xa0;; modifiez la taille du tas dans ce fichier</translation>
+    </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Ce fichier n’est pas du texte&#xa0;: il est remplacé en entier.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>Différence du fichier</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Fichiers</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>Ouvrir le tableau de bord</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>Ouvrir la console</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>Copier les paramètres des émetteurs</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Connectez-vous avec l’AdminUser de user-mgt.xml : à l’origine admin, avec le mot de passe admin.</translation>
     </message>
 </context>
 <context>
@@ -8177,13 +8205,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>Restauration du nœud %1 sur %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nœud</numerusform>
-            <numerusform>%n nœuds</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>Les fichiers de chaque nœud avant un déploiement.</translation>
@@ -8490,25 +8511,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Toutes les modifications des fichiers des nœuds. Rien n’a encore été déployé.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>Ouvrir le tableau de bord</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>Ouvrir la console</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>Copier les paramètres des émetteurs</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>Connectez-vous avec l’AdminUser de user-mgt.xml : à l’origine admin, avec le mot de passe admin.</translation>
     </message>
 </context>
 <context>
@@ -8970,6 +8972,13 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Annuler</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n nœud</numerusform>
+            <numerusform>%n nœuds</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9589,13 +9598,6 @@ avant&#xa0;: %2</translation>
         <translation>
             <numerusform>%n serveur est en marche</numerusform>
             <numerusform>%n serveurs sont en marche</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nœud</numerusform>
-            <numerusform>%n nœuds</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10686,25 +10688,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Différence du fichier</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Fichiers</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1&#xa0;: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Ce fichier n’est pas du texte&#xa0;: il est remplacé en entier.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10865,13 +10848,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>S’arrête après l’étape en cours. Les serveurs en marche le restent.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nœud</numerusform>
-            <numerusform>%n nœuds</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

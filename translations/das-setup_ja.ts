@@ -7813,6 +7813,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>ここの -Xms は数値ではありません。ヒープサイズはこのファイルで変更してください</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>このファイルはテキストではないため、全体を置き換えます。</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>ファイルの差分</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>ファイル</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>ダッシュボードを開く</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>コンソールを開く</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>パブリッシャー用の設定をコピー</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>user-mgt.xml の AdminUser でサインインします。初期値は admin、パスワードは admin です。</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8153,12 +8181,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>ノードを復元中 (%1/%2)</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n ノード</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>デプロイ前の各ノードのファイルです。</translation>
@@ -8458,25 +8480,6 @@ before: %2</source>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>ノードのファイルに対するすべての変更です。まだ何もデプロイされていません。</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>ダッシュボードを開く</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>コンソールを開く</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>パブリッシャー用の設定をコピー</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>user-mgt.xml の AdminUser でサインインします。初期値は admin、パスワードは admin です。</translation>
     </message>
 </context>
 <context>
@@ -8931,6 +8934,12 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>キャンセル</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n ノード</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9542,12 +9551,6 @@ before: %2</source>
         <source>%n servers are running</source>
         <translation>
             <numerusform>%n 台のサーバーが実行中です</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n ノード</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10612,25 +10615,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>ファイルの差分</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ファイル</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>このファイルはテキストではないため、全体を置き換えます。</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10788,12 +10772,6 @@ before: %2</source>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>現在のステップの後で停止します。実行中のサーバーはそのまま動き続けます。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n ノード</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

@@ -7830,6 +7830,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>-Xms não é um número aqui; altere o tamanho do heap neste arquivo</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>Este arquivo não é texto: é substituído por inteiro.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>Diferença do arquivo</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Arquivos</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>Abrir painel</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>Abrir console</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>Copiar configurações para publicadores</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>Entre como o AdminUser do user-mgt.xml: originalmente admin, com a senha admin.</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8177,13 +8205,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>Restaurando o nó %1 de %2</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nó</numerusform>
-            <numerusform>%n nós</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>Os arquivos de cada nó antes de uma implantação.</translation>
@@ -8490,25 +8511,6 @@ antes: %2</translation>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Todas as alterações nos arquivos dos nós. Nada foi implantado ainda.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>Abrir painel</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>Abrir console</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>Copiar configurações para publicadores</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>Entre como o AdminUser do user-mgt.xml: originalmente admin, com a senha admin.</translation>
     </message>
 </context>
 <context>
@@ -8970,6 +8972,13 @@ antes: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Cancelar</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n nó</numerusform>
+            <numerusform>%n nós</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9589,13 +9598,6 @@ antes: %2</translation>
         <translation>
             <numerusform>%n servidor está em execução</numerusform>
             <numerusform>%n servidores estão em execução</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nó</numerusform>
-            <numerusform>%n nós</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10686,25 +10688,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>Diferença do arquivo</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>Arquivos</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>Este arquivo não é texto: é substituído por inteiro.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10865,13 +10848,6 @@ antes: %2</translation>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>Para após a etapa atual. Os servidores em execução continuam rodando.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n nó</numerusform>
-            <numerusform>%n nós</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

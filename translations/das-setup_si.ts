@@ -7830,6 +7830,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>මෙහි -Xms සංඛ්‍යාවක් නොවේ; මෙම ගොනුවේ heap ප්‍රමාණය වෙනස් කරන්න</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>මෙම ගොනුව පෙළ නොවේ: එය සම්පූර්ණයෙන්ම ප්‍රතිස්ථාපනය වේ.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>ගොනුවේ වෙනස</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>ගොනු</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>පුවරුව අරින්න</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>කොන්සෝලය අරින්න</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>ප්‍රකාශක සැකසුම් පිටපත් කරන්න</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>user-mgt.xml හි AdminUser ලෙස පුරනය වන්න: මුලින් admin, මුරපදය admin.</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8177,13 +8205,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>නෝඩය %1 / %2 ප්‍රතිසාධනය කරමින්</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>නෝඩ %nක්</numerusform>
-            <numerusform>නෝඩ %nක්</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>යෙදවීමකට පෙර එක් එක් නෝඩයේ ගොනු.</translation>
@@ -8490,25 +8511,6 @@ before: %2</source>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>නෝඩවල ගොනුවලට කෙරෙන සියලු වෙනස්කම්. තවම කිසිවක් යොදවා නැත.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>පුවරුව අරින්න</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>කොන්සෝලය අරින්න</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>ප්‍රකාශක සැකසුම් පිටපත් කරන්න</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>user-mgt.xml හි AdminUser ලෙස පුරනය වන්න: මුලින් admin, මුරපදය admin.</translation>
     </message>
 </context>
 <context>
@@ -8970,6 +8972,13 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>අවලංගු කරන්න</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>නෝඩ %nක්</numerusform>
+            <numerusform>නෝඩ %nක්</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9589,13 +9598,6 @@ before: %2</source>
         <translation>
             <numerusform>සේවාදායක %nක් ධාවනය වේ</numerusform>
             <numerusform>සේවාදායක %nක් ධාවනය වේ</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>නෝඩ %nක්</numerusform>
-            <numerusform>නෝඩ %nක්</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10686,25 +10688,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>ගොනුවේ වෙනස</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>ගොනු</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>මෙම ගොනුව පෙළ නොවේ: එය සම්පූර්ණයෙන්ම ප්‍රතිස්ථාපනය වේ.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10865,13 +10848,6 @@ before: %2</source>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>වත්මන් පියවරෙන් පසු නවතී. ධාවනය වන සේවාදායක දිගටම ධාවනය වේ.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>නෝඩ %nක්</numerusform>
-            <numerusform>නෝඩ %nක්</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

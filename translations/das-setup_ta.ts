@@ -7830,6 +7830,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>இங்கு -Xms எண் அல்ல; இந்தக் கோப்பில் heap அளவை மாற்றவும்</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>இந்தக் கோப்பு உரை அல்ல: இது முழுமையாக மாற்றீடு செய்யப்படும்.</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>கோப்பின் வேறுபாடு</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>கோப்புகள்</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>பலகையைத் திற</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>கன்சோலைத் திற</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>வெளியீட்டாளர் அமைப்புகளை நகலெடு</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>user-mgt.xml இன் AdminUser ஆக உள்நுழையவும்: தொடக்கத்தில் admin, கடவுச்சொல் admin.</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8177,13 +8205,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>கணு %1 / %2 மீட்டமைக்கப்படுகிறது</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n கணு</numerusform>
-            <numerusform>%n கணுக்கள்</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>வரிசைப்படுத்தலுக்கு முன் ஒவ்வொரு கணுவின் கோப்புகள்.</translation>
@@ -8490,25 +8511,6 @@ before: %2</source>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>கணுக்களின் கோப்புகளுக்கான எல்லா மாற்றங்களும். இன்னும் எதுவும் வரிசைப்படுத்தப்படவில்லை.</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>பலகையைத் திற</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>கன்சோலைத் திற</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>வெளியீட்டாளர் அமைப்புகளை நகலெடு</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>user-mgt.xml இன் AdminUser ஆக உள்நுழையவும்: தொடக்கத்தில் admin, கடவுச்சொல் admin.</translation>
     </message>
 </context>
 <context>
@@ -8970,6 +8972,13 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>ரத்துசெய்</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n கணு</numerusform>
+            <numerusform>%n கணுக்கள்</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9589,13 +9598,6 @@ before: %2</source>
         <translation>
             <numerusform>%n சேவையகம் இயங்குகிறது</numerusform>
             <numerusform>%n சேவையகங்கள் இயங்குகின்றன</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n கணு</numerusform>
-            <numerusform>%n கணுக்கள்</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10686,25 +10688,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>கோப்பின் வேறுபாடு</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>கோப்புகள்</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>இந்தக் கோப்பு உரை அல்ல: இது முழுமையாக மாற்றீடு செய்யப்படும்.</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10865,13 +10848,6 @@ before: %2</source>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>தற்போதைய படிக்குப் பின் நிற்கும். இயங்கும் சேவையகங்கள் தொடர்ந்து இயங்கும்.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n கணு</numerusform>
-            <numerusform>%n கணுக்கள்</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

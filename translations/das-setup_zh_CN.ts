@@ -7813,6 +7813,34 @@
         <source>-Xms is not a number here; change the heap size in this file</source>
         <translation>此处的 -Xms 不是数字；请在此文件中更改堆大小</translation>
     </message>
+    <message>
+        <source>This is not a text file. It is replaced completely.</source>
+        <translation>此文件不是文本：将整体替换。</translation>
+    </message>
+    <message>
+        <source>Changes in the file</source>
+        <translation>文件差异</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Open dashboard</source>
+        <translation>打开仪表板</translation>
+    </message>
+    <message>
+        <source>Open console</source>
+        <translation>打开控制台</translation>
+    </message>
+    <message>
+        <source>Copy settings for publishers</source>
+        <translation>复制发布者设置</translation>
+    </message>
+    <message>
+        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
+        <translation>请以 user-mgt.xml 中的 AdminUser 登录：初始为 admin，密码为 admin。</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8153,12 +8181,6 @@
         <source>Restoring node %1 of %2</source>
         <translation>正在恢复第 %1 个节点，共 %2 个</translation>
     </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The files of each node before a deployment.</source>
         <translation>每次部署前各节点的文件。</translation>
@@ -8458,25 +8480,6 @@ before: %2</source>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>对节点文件的所有更改。尚未部署任何内容。</translation>
-    </message>
-</context>
-<context>
-    <name>das::ClusterAccess</name>
-    <message>
-        <source>Open dashboard</source>
-        <translation>打开仪表板</translation>
-    </message>
-    <message>
-        <source>Open console</source>
-        <translation>打开控制台</translation>
-    </message>
-    <message>
-        <source>Copy settings for publishers</source>
-        <translation>复制发布者设置</translation>
-    </message>
-    <message>
-        <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
-        <translation>请以 user-mgt.xml 中的 AdminUser 登录：初始为 admin，密码为 admin。</translation>
     </message>
 </context>
 <context>
@@ -8931,6 +8934,12 @@ before: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n nodes</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9542,12 +9551,6 @@ before: %2</source>
         <source>%n servers are running</source>
         <translation>
             <numerusform>%n 台服务器正在运行</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -10612,25 +10615,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RestorePreview</name>
-    <message>
-        <source>Changes in the file</source>
-        <translation>文件差异</translation>
-    </message>
-    <message>
-        <source>Files</source>
-        <translation>文件</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>This is not a text file. It is replaced completely.</source>
-        <translation>此文件不是文本：将整体替换。</translation>
-    </message>
-</context>
-<context>
     <name>das::RolloutModel</name>
     <message>
         <source>yes</source>
@@ -10788,12 +10772,6 @@ before: %2</source>
     <message>
         <source>Stops after the current step. Running servers keep running.</source>
         <translation>在当前步骤后停止。正在运行的服务器继续运行。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
     </message>
     <message>
         <source>SSH us&amp;er</source>

@@ -111,6 +111,12 @@ const LogFollower *ClusterLogs::logOf(const QString &node) const
     return place < 0 ? nullptr : &m_answer.logs[place];
 }
 
+const LogFacts *ClusterLogs::factsOf(const QString &node) const
+{
+    const LogFollower *log = logOf(node);
+    return log != nullptr && log->facts() && log->facts()->any.isKnown() ? &*log->facts() : nullptr;
+}
+
 void ClusterLogs::read()
 {
     if (!m_isFollowing)
@@ -134,9 +140,8 @@ void ClusterLogs::read()
     const auto sameFile = [](const LogFollower &a, const LogFollower &b) {
         return a.file() == b.file();
     };
-    input.isJudged = m_hasAnswer && input.plan == m_judged &&
+    input.isJudged = !isUnread() && input.plan == m_answer.plan &&
                      std::ranges::equal(input.logs, m_answer.logs, sameFile);
-    m_asked = input.plan;
     m_isReading = true;
     m_sinceBegin.start();
     m_delay.start();
@@ -168,8 +173,6 @@ void ClusterLogs::finish()
         m_places.clear();
         for (qsizetype i = 0; i < m_answer.verdicts.size(); ++i)
             m_places.insert(m_answer.verdicts[i].node, i);
-        m_judged = m_asked;
-        m_hasAnswer = true;
         emit changed();
     } else {
         m_answer.logs = std::move(answer.logs);
@@ -186,7 +189,6 @@ void ClusterLogs::forget()
         return;
     m_answer = {};
     m_places.clear();
-    m_hasAnswer = false;
     m_watcher.cancel();
     watch({});
     emit changed();
@@ -195,16 +197,10 @@ void ClusterLogs::forget()
 void ClusterLogs::watch(const QStringList &paths)
 {
     const QStringList before = watched();
-    QStringList gone;
-    QStringList come;
-    for (const QString &path : before) {
-        if (!paths.contains(path))
-            gone.append(path);
-    }
-    for (const QString &path : paths) {
-        if (!before.contains(path))
-            come.append(path);
-    }
+    QStringList gone = before;
+    gone.removeIf([&paths](const QString &path) { return paths.contains(path); });
+    QStringList come = paths;
+    come.removeIf([&before](const QString &path) { return before.contains(path); });
     if (!gone.isEmpty())
         m_files.removePaths(gone);
     if (come.isEmpty())

@@ -41,7 +41,7 @@ public:
     QString fileOf(const NodePlan &node) const;
 
     /// Nothing was read yet.
-    bool isUnread() const { return !m_hasAnswer; }
+    bool isUnread() const { return !m_answer.isNew; }
     /// The first reading, or one that takes a while.
     bool isReading() const { return isWaiting() || (m_isReading && (m_isLong || isUnread())); }
     /// Why some logs could not be copied from the nodes; empty: all were, or none is.
@@ -57,6 +57,8 @@ public:
     /// nullptr: not known yet, or no longer in the plan.
     const NodeVerdict *verdictOf(const QString &node) const;
     const LogFollower *logOf(const QString &node) const;
+    /// nullptr: the node has no log that tells something.
+    const LogFacts *factsOf(const QString &node) const;
     /// The files and folders whose changes are told.
     QStringList watched() const { return m_files.files() + m_files.directories(); }
     void setPollInterval(std::chrono::milliseconds interval) { m_poll.setInterval(interval); }
@@ -78,11 +80,8 @@ private:
     PlanSession &m_session;
     QHash<QString, QString> m_chosen; ///< by node
     FetchedLogs m_fetched;
-    LogsAnswer m_answer;
+    LogsAnswer m_answer;                ///< the last one that was new
     QHash<QString, qsizetype> m_places; ///< of the nodes in it
-    bool m_hasAnswer = false;
-    ClusterPlan m_judged; ///< what the verdicts are about
-    ClusterPlan m_asked;  ///< what the reading that goes on is about
 
     QThreadPool m_pool; ///< waits, when it is destroyed, for a piece of a file at most
     QFutureWatcher<LogsAnswer> m_watcher;

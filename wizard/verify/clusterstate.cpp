@@ -11,17 +11,12 @@ namespace {
 
 constexpr qsizetype kMaxNames = 8; ///< of nodes, in a sentence
 
-bool hasFacts(const LogFollower *log)
-{
-    return log != nullptr && log->facts() && log->facts()->any.isKnown();
-}
-
 /// Two clusters, with a node that stands alone only if it runs.
 QString clustersText(const ClusterLogs &logs)
 {
     QStringList clusters;
     for (const QStringList &cluster : logs.summary().clusters) {
-        if (cluster.size() > 1 || hasFacts(logs.logOf(cluster.first())))
+        if (cluster.size() > 1 || logs.factsOf(cluster.first()) != nullptr)
             clusters.append(namesText(cluster));
     }
     return clusters.join(Text::tr("  |  ", "between two clusters"));
@@ -141,7 +136,7 @@ ClusterState clusterStateOf(const ClusterPlan &plan, const ClusterLogs &logs)
 qsizetype startedNodes(const ClusterPlan &plan, const ClusterLogs &logs)
 {
     return std::ranges::count_if(
-        plan.nodes, [&logs](const NodePlan &node) { return hasFacts(logs.logOf(node.id)); });
+        plan.nodes, [&logs](const NodePlan &node) { return logs.factsOf(node.id) != nullptr; });
 }
 
 QString namesText(const QStringList &names)

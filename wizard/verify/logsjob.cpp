@@ -58,6 +58,7 @@ LogsAnswer answerOf(const LogsInput &input, Promise &promise)
     QList<NodeLogResult> nodes;
     for (qsizetype i = 0; i < answer.logs.size(); ++i)
         nodes.append({input.plan.nodes[i].id, answer.logs[i].facts(), answer.logs[i].problem()});
+    answer.plan = input.plan;
     answer.verdicts = judgeCluster(*input.profile, input.plan, nodes);
     answer.summary = summaryOf(answer.verdicts);
     answer.causes = causesOf(answer.verdicts, answer.summary);

@@ -26,6 +26,7 @@ struct LogsAnswer {
     QList<LogFollower> logs; ///< one for each node, read to its present end
     QStringList watchable;   ///< their files and folders, as far as they exist
     bool isNew = false;      ///< what follows is filled, and other than before
+    ClusterPlan plan;        ///< what the verdicts are about
     QList<NodeVerdict> verdicts;
     ClusterSummary summary;
     QList<Cause> causes;

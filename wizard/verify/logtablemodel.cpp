@@ -15,11 +15,6 @@ struct State {
     QString word;
 };
 
-const LogFacts *factsOf(const LogFollower &log)
-{
-    return log.facts() && log.facts()->any.isKnown() ? &*log.facts() : nullptr;
-}
-
 IssueCounts countsOf(const NodeVerdict &verdict)
 {
     IssueCounts counts;
@@ -50,19 +45,16 @@ bool isOnlyApart(const NodeVerdict &verdict)
     });
 }
 
-State stateOf(const LogFollower &log, const NodeVerdict &verdict, bool isInside)
+State stateOf(const LogFacts &facts, const NodeVerdict &verdict, bool isInside)
 {
-    const LogFacts *facts = factsOf(log);
-    if (facts == nullptr)
-        return stateWithoutFacts(log);
     const IssueCounts counts = countsOf(verdict);
-    if (facts->stopped.isKnown())
+    const bool isStarting = facts.run.isKnown() && !facts.started.isKnown();
+    if (facts.stopped.isKnown())
         return {u"error"_s, Text::tr("stopped")};
     if (!isOnlyApart(verdict))
-        return {u"error"_s, facts->run.isKnown() && !facts->started.isKnown()
-                                ? Text::tr("failed to start")
-                                : countsText({counts.errors, 0, 0})};
-    if (facts->run.isKnown() && !facts->started.isKnown())
+        return {u"error"_s,
+                isStarting ? Text::tr("failed to start") : countsText({counts.errors, 0, 0})};
+    if (isStarting)
         return {u"hint"_s, Text::tr("starting")};
     const QString word = isInside ? Text::tr("joined") : Text::tr("started");
     if (!isInside && counts.errors > 0)
@@ -104,17 +96,18 @@ LogRow logRow(qsizetype index, const ClusterPlan &plan, const ClusterLogs &logs)
     row.node = node.id;
     row.file = logs.fileOf(node);
     const NodeVerdict *verdict = logs.verdictOf(node.id);
-    const LogFollower *log = logs.logOf(node.id);
+    const LogFacts *facts = logs.factsOf(node.id);
     const bool isInside = insideOf(logs).contains(node.id);
-    State state =
-        verdict == nullptr ? stateBefore(index, plan, logs) : stateOf(*log, *verdict, isInside);
+    State state = verdict == nullptr ? stateBefore(index, plan, logs)
+                  : facts == nullptr ? stateWithoutFacts(*logs.logOf(node.id))
+                                     : stateOf(*facts, *verdict, isInside);
     if (logs.isReading() && logs.nodeBeingRead() == node.id)
         state = {u"running"_s, Text::tr("reading")};
     row.icon = state.icon;
     row.state = state.word;
     if (verdict == nullptr)
         return row;
-    const bool hasFacts = factsOf(*log) != nullptr;
+    const bool hasFacts = facts != nullptr;
     if (plan.nodes.size() > 1 && (hasFacts || !verdict->members.isEmpty()))
         row.joined =
             Text::tr("%1 of %2", "a count").arg(verdict->members.size()).arg(plan.nodes.size() - 1);
