@@ -62,7 +62,6 @@ add_library(das_wizard STATIC
     look/icons.cpp
     look/shortcut.cpp
     nodes/addrangepopover.cpp
-    nodes/advancedrows.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
     nodes/nodedelegate.cpp

@@ -2,6 +2,7 @@
 
 #include "look/icons.h"
 #include "look/shortcut.h"
+#include "nodes/nodedelegate.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
 
@@ -18,38 +19,39 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
       m_model(model),
       m_table(table),
       m_add(action(tr("&Add node"), u"add"_s, u"addNode"_s, Qt::Key_Insert,
-                   &NodeActions::addNodeBelow)),
+                   [this] { addNodeBelow(); })),
       m_addByRange(new QAction(icon(u"range"_s), tr("Add by &range..."), this)),
       m_duplicate(action(tr("Duplicate the selected nodes"), u"duplicate"_s, u"duplicateNodes"_s,
                          QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_D),
-                         &NodeActions::duplicateSelected)),
+                         [this] { duplicateSelected(); })),
       m_remove(action(tr("Remove the selected nodes"), u"remove"_s, u"removeNodes"_s,
-                      Qt::Key_Delete, &NodeActions::removeSelected)),
+                      Qt::Key_Delete, [this] { removeSelected(); })),
       m_moveUp(action(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
-                      QKeyCombination(Qt::AltModifier, Qt::Key_Up), &NodeActions::moveSelectedUp)),
+                      QKeyCombination(Qt::AltModifier, Qt::Key_Up), [this] { shiftSelected(-1); })),
       m_moveDown(action(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
                         QKeyCombination(Qt::AltModifier, Qt::Key_Down),
-                        &NodeActions::moveSelectedDown)),
+                        [this] { shiftSelected(1); })),
       m_fill(action(tr("Fill series"), u"fill"_s, u"fillDown"_s,
-                    QKeyCombination(Qt::ControlModifier, Qt::Key_D), &NodeActions::fillSelected)),
+                    QKeyCombination(Qt::ControlModifier, Qt::Key_D), [this] { fillDown(false); })),
       m_paste(action(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
-                     &NodeActions::paste))
+                     [this] { paste(); }))
 {
     m_addByRange->setObjectName(u"addByRange"_s);
     // A tool button would leave the mnemonic and the ellipsis out.
     for (QAction *named : {m_add, m_addByRange})
         named->setIconText(named->text());
     action(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
-           &NodeActions::copy);
-    connect(&table, &NodeTable::typed, this, &NodeActions::setTyped);
-    connect(&table, &NodeTable::toggled, this, &NodeActions::toggle);
+           [this] { copy(); });
+    connect(table.cells(), &NodeDelegate::typed, this, &NodeActions::setTyped);
+    connect(table.cells(), &NodeDelegate::toggled, this, &NodeActions::toggle);
     connect(&table, &NodeTable::rowDragged, this, &NodeActions::moveRow);
-    connect(&table, &NodeTable::selectionMoved, this, &NodeActions::refresh);
+    connect(table.selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &NodeActions::refresh);
     refresh();
 }
 
 QAction *NodeActions::action(const QString &text, const QString &iconName, const QString &name,
-                             const QKeySequence &keys, void (NodeActions::*onTriggered)())
+                             const QKeySequence &keys, const std::function<void()> &act)
 {
     auto *made = new QAction(icon(iconName), text, this);
     made->setObjectName(name);
@@ -59,7 +61,7 @@ QAction *NodeActions::action(const QString &text, const QString &iconName, const
     const QString plain = withoutShortcut(text);
     made->setToolTip(u"%1 (%2)"_s.arg(plain, keys.toString(QKeySequence::NativeText)));
     m_table.addAction(made);
-    connect(made, &QAction::triggered, this, onTriggered);
+    connect(made, &QAction::triggered, this, act);
     return made;
 }
 
@@ -87,6 +89,7 @@ void NodeActions::addNodeBelow()
 
 void NodeActions::addNodes(const QList<NodePlan> &nodes)
 {
+    m_table.setFocus(Qt::OtherFocusReason);
     const int first = m_model.rowCount();
     const auto count = static_cast<int>(nodes.size());
     if (count == 0)
@@ -167,6 +170,7 @@ void NodeActions::paste()
 
 void NodeActions::putNodes(const QList<PastedNode> &nodes)
 {
+    m_table.setFocus(Qt::OtherFocusReason);
     QList<int> rows;
     m_session.update(tr("paste %n rows", nullptr, static_cast<int>(nodes.size())),
                      [&](ClusterPlan &plan) { rows = das::putNodes(plan, nodes); });

@@ -7,6 +7,8 @@
 #include <QAction>
 #include <QObject>
 
+#include <functional>
+
 namespace das {
 
 class NodeTable;
@@ -22,10 +24,7 @@ public:
 
     QAction *add() const { return m_add; }
     QAction *addByRange() const { return m_addByRange; }
-    QAction *duplicate() const { return m_duplicate; }
-    QAction *remove() const { return m_remove; }
-    QAction *moveUp() const { return m_moveUp; }
-    QAction *moveDown() const { return m_moveDown; }
+    QList<QAction *> ofRows() const { return {m_duplicate, m_remove, m_moveUp, m_moveDown}; }
     QAction *fill() const { return m_fill; }
     QAction *pasteRows() const { return m_paste; }
 
@@ -41,14 +40,11 @@ signals:
 
 private:
     QAction *action(const QString &text, const QString &iconName, const QString &name,
-                    const QKeySequence &keys, void (NodeActions::*onTriggered)());
+                    const QKeySequence &keys, const std::function<void()> &act);
     void addNodeBelow();
     void duplicateSelected();
     void removeSelected();
-    void moveSelectedUp() { shiftSelected(-1); }
-    void moveSelectedDown() { shiftSelected(1); }
     void shiftSelected(int step);
-    void fillSelected() { fillDown(false); }
     void paste();
     void copy();
     void moveRow(int from, int to);

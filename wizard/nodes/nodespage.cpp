@@ -6,7 +6,6 @@
 #include "look/icons.h"
 #include "look/shortcut.h"
 #include "nodes/addrangepopover.h"
-#include "nodes/advancedrows.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
@@ -20,6 +19,7 @@
 #include <QApplication>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QPushButton>
 #include <QTabBar>
 #include <QToolButton>
@@ -34,6 +34,19 @@ namespace {
 const QStringList kNameProbes{u"hosts"_s};
 const QStringList kAdvancedKeys{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
 constexpr int kAdvancedTab = 2; ///< after those of NodeView
+
+QToolButton *addTool(QLayout *tools, QAction *action, bool hasWords)
+{
+    auto *button = new QToolButton;
+    button->setObjectName(action->objectName() + u"Button"_s);
+    button->setAutoRaise(true);
+    button->setDefaultAction(action);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setToolButtonStyle(hasWords ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    button->setAccessibleName(withoutShortcut(action->text()));
+    tools->addWidget(button);
+    return button;
+}
 
 } // namespace
 
@@ -64,19 +77,15 @@ NodesPage::NodesPage(PlanSession &session)
             [this](NodeView view) { m_tabs->setCurrentIndex(static_cast<int>(view)); });
     connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPaste);
     connect(&m_names, &ConnectionTests::changed, this, &NodesPage::showNameTest);
-    connect(m_actions->addByRange(), &QAction::triggered, this,
-            [this] { openRange(m_rangeButton); });
-    connect(m_range, &AddRangePopover::accepted, this, [this](const QList<NodePlan> &nodes) {
-        m_table->setFocus(Qt::OtherFocusReason);
-        m_actions->addNodes(nodes);
-    });
+    connect(m_actions->addByRange(), &QAction::triggered, this, &NodesPage::openRange);
+    connect(m_range, &AddRangePopover::accepted, m_actions, &NodeActions::addNodes);
     connect(m_range, &Popover::closed, this, [this] { m_rangeButton->setDown(false); });
     setTabOrder(m_tabs, m_table);
     m_issues->giveWayTo(*m_table);
     m_form = addForm(top);
     m_form->addGap();
     m_form->hide();
-    m_advanced = new AdvancedRows(*m_form);
+    addAdvancedRows();
     showNameTest();
 }
 
@@ -128,7 +137,12 @@ void NodesPage::load(const ClusterPlan &plan)
     m_table->setUnused(unused);
     m_empty->setVisible(plan.nodes.isEmpty());
     m_actions->refresh();
-    m_advanced->load(plan);
+    m_form->load(plan);
+    // Only where HA mode has it (facts: event processing, state).
+    const ProductProfile *profile = session().profile();
+    m_persistence->setVisible(profile != nullptr && profile->traits.haPersistence);
+    const auto analyzers = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
+    m_analyzers->setText(tr("of %n analyzers", nullptr, analyzers));
     showTabStates();
 }
 
@@ -151,8 +165,7 @@ QWidget *NodesPage::buildTools()
     tools->addSpacing(grid.g(1.0 / 6));
     tools->addWidget(newSeparator());
     tools->addSpacing(grid.g(1.0 / 6));
-    for (QAction *action :
-         {m_actions->duplicate(), m_actions->remove(), m_actions->moveUp(), m_actions->moveDown()})
+    for (QAction *action : m_actions->ofRows())
         addTool(tools, action, false);
     QToolButton *fill = addTool(tools, m_actions->fill(), false);
     // Ctrl with the button copies only; with the keys Ctrl+D it is pressed anyway.
@@ -171,19 +184,6 @@ QWidget *NodesPage::buildTools()
     return row;
 }
 
-QToolButton *NodesPage::addTool(QLayout *tools, QAction *action, bool hasWords)
-{
-    auto *button = new QToolButton;
-    button->setObjectName(action->objectName() + u"Button"_s);
-    button->setAutoRaise(true);
-    button->setDefaultAction(action);
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setToolButtonStyle(hasWords ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-    button->setAccessibleName(withoutShortcut(action->text()));
-    tools->addWidget(button);
-    return button;
-}
-
 void NodesPage::buildEmptyState()
 {
     m_empty =
@@ -194,14 +194,38 @@ void NodesPage::buildEmptyState()
         QPushButton *button = newButton(withoutShortcut(action->text()), name);
         button->setIcon(action->icon());
         m_empty->buttons()->addWidget(button);
-        return button;
+        connect(button, &QPushButton::clicked, action, &QAction::trigger);
     };
-    const QPushButton *add = addButton(m_actions->add(), u"emptyAddNodeButton"_s);
-    connect(add, &QPushButton::clicked, m_actions->add(), &QAction::trigger);
-    QPushButton *range = addButton(m_actions->addByRange(), u"emptyAddByRangeButton"_s);
-    connect(range, &QPushButton::clicked, this, [this] { openRange(m_rangeButton); });
-    const QPushButton *paste = addButton(m_actions->pasteRows(), u"emptyPasteButton"_s);
-    connect(paste, &QPushButton::clicked, m_actions->pasteRows(), &QAction::trigger);
+    addButton(m_actions->add(), u"emptyAddNodeButton"_s);
+    addButton(m_actions->addByRange(), u"emptyAddByRangeButton"_s);
+    addButton(m_actions->pasteRows(), u"emptyPasteButton"_s);
+}
+
+/// Values that all nodes share and that few people change.
+void NodesPage::addAdvancedRows()
+{
+    FormRow *row = m_form->addRow();
+    row->addLine({u"cluster/domain"_s, u"clusterDomainEdit"_s});
+    row->setExplanation(tr("Nodes with the same domain form one cluster."));
+
+    row = m_form->addRow();
+    row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
+    m_analyzers = row->addText(u"sparkAnalyzersLabel"_s);
+    row->setExplanation(
+        tr("One master is active, the others are on standby. Use at most one per analyzer."));
+
+    row = m_form->addRow();
+    row->addLine({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
+    row->setExplanation(tr("On every node, this link leads to the installation folder."));
+
+    m_persistence = m_form->addRow();
+    m_persistence->addCheck(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
+    m_persistence->setExplanation(tr("Receivers in HA mode resume their queries after a restart."));
+
+    row = m_form->addRow();
+    row->addCheck(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
+    row->setExplanation(tr("Encrypts the passwords in configuration files. Each start requires the "
+                           "keystore password."));
 }
 
 /// "Advanced" is a form in the place of the table and its tools.
@@ -218,10 +242,10 @@ void NodesPage::showTab(int tab)
     showTabStates();
 }
 
-void NodesPage::openRange(QWidget *anchor)
+void NodesPage::openRange()
 {
     const int row = m_table->currentIndex().row();
-    m_range->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), anchor);
+    m_range->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), m_rangeButton);
     m_rangeButton->setDown(true);
 }
 
@@ -271,10 +295,7 @@ void NodesPage::openPaste(const QList<QStringList> &cells)
 {
     if (m_paste == nullptr) {
         m_paste = new PastePopover(session(), this);
-        connect(m_paste, &PastePopover::accepted, this, [this](const QList<PastedNode> &nodes) {
-            m_table->setFocus(Qt::OtherFocusReason);
-            m_actions->putNodes(nodes);
-        });
+        connect(m_paste, &PastePopover::accepted, m_actions, &NodeActions::putNodes);
     }
     m_paste->openFor(cells, m_addButton, m_table->width());
 }

@@ -2,15 +2,16 @@
 
 #include "page/planpage.h"
 
+class QLabel;
 class QTabBar;
 class QToolButton;
 
 namespace das {
 
 class AddRangePopover;
-class AdvancedRows;
 class ConnectionTests;
 class EmptyState;
+class FormRow;
 class IssueStrip;
 class NodeActions;
 class NodeTable;
@@ -35,10 +36,10 @@ protected:
 
 private:
     QWidget *buildTools();
-    QToolButton *addTool(QLayout *tools, QAction *action, bool hasWords);
     void buildEmptyState();
+    void addAdvancedRows();
     void showTab(int tab);
-    void openRange(QWidget *anchor);
+    void openRange();
     void showTabStates();
     void showNameTest();
     void openPaste(const QList<QStringList> &cells);
@@ -56,7 +57,8 @@ private:
     QToolButton *m_rangeButton = nullptr;
     QToolButton *m_test = nullptr;
     Form *m_form = nullptr;
-    AdvancedRows *m_advanced = nullptr;
+    QLabel *m_analyzers = nullptr;
+    FormRow *m_persistence = nullptr;
 };
 
 } // namespace das

@@ -26,7 +26,7 @@ bool canHaveIcon(NodeColumn column)
 
 } // namespace
 
-NodeTable::NodeTable(NodeTableModel &nodes, QWidget *parent) : QTableView(parent), m_nodes(nodes)
+NodeTable::NodeTable(NodeTableModel &nodes) : m_nodes(nodes), m_cells(new NodeDelegate(this))
 {
     setObjectName(u"nodesTable"_s);
     setAccessibleName(tr("Nodes"));
@@ -38,10 +38,7 @@ NodeTable::NodeTable(NodeTableModel &nodes, QWidget *parent) : QTableView(parent
     setEditTriggers(DoubleClicked | EditKeyPressed | AnyKeyPressed);
     setTabKeyNavigation(false);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto *cells = new NodeDelegate(this);
-    connect(cells, &NodeDelegate::typed, this, &NodeTable::typed);
-    connect(cells, &NodeDelegate::toggled, this, &NodeTable::toggled);
-    setItemDelegate(cells);
+    setItemDelegate(m_cells);
     buildHeaders();
     connect(&nodes, &QAbstractItemModel::dataChanged, this, [this] {
         if (m_view == NodeView::NamesAndFolders)
@@ -204,12 +201,6 @@ QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelInde
             return QItemSelectionModel::NoUpdate;
     }
     return QTableView::selectionCommand(index, event);
-}
-
-void NodeTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
-{
-    QTableView::selectionChanged(selected, deselected);
-    emit selectionMoved();
 }
 
 void NodeTable::buildHeaders()

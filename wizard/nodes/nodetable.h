@@ -6,6 +6,7 @@
 
 namespace das {
 
+class NodeDelegate;
 class NodeTableModel;
 
 /// The table of nodes: two views of the same rows and the same selection. What the user does to
@@ -14,8 +15,10 @@ class NodeTable : public QTableView {
     Q_OBJECT
 
 public:
-    explicit NodeTable(NodeTableModel &nodes, QWidget *parent = nullptr);
+    explicit NodeTable(NodeTableModel &nodes);
 
+    /// Tells what the user does to cells.
+    NodeDelegate *cells() const { return m_cells; }
     NodeView view() const { return m_view; }
     void setView(NodeView view);
     /// Hides the columns about which the plan has nothing to say.
@@ -33,14 +36,9 @@ public:
     QString selectedText() const;
 
 signals:
-    /// The user typed `text` into a cell.
-    void typed(int row, NodeColumn column, const QString &text);
-    /// The user toggled a role.
-    void toggled(int row, NodeColumn column);
     /// The user dragged a row by its number.
     void rowDragged(int from, int to);
     void viewChanged(NodeView view);
-    void selectionMoved();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -51,8 +49,6 @@ protected:
     void focusInEvent(QFocusEvent *event) override;
     QItemSelectionModel::SelectionFlags
     selectionCommand(const QModelIndex &index, const QEvent *event = nullptr) const override;
-    void selectionChanged(const QItemSelection &selected,
-                          const QItemSelection &deselected) override;
 
 private:
     void buildHeaders();
@@ -66,6 +62,7 @@ private:
     void putBack(int logical, int from, int to);
 
     NodeTableModel &m_nodes;
+    NodeDelegate *m_cells;
     NodeView m_view = NodeView::RolesAndPorts;
     QList<NodeColumn> m_unused;
 };
