@@ -3,151 +3,88 @@
 #include "support/text.h"
 #include "validate/ruletools.h"
 
+#include <QHash>
 #include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
-#include <array>
+#include <utility>
 
 namespace das {
 
 namespace {
 
-/// Splits quoted cells apart; a quote inside of a quoted cell is doubled.
-class CellReader {
-public:
-    CellReader(const QString &source, QChar separator) : m_text(source), m_separator(separator) {}
-
-    QList<QStringList> read()
-    {
-        for (m_at = 0; m_at < m_text.size(); ++m_at)
-            take(m_text[m_at]);
-        endLine();
-        return m_lines;
+/// What stands between the quote at `at` and the closing one, where `at` is then. A quote inside
+/// is doubled.
+QString takeQuoted(const QString &text, qsizetype &at)
+{
+    QString quoted;
+    for (++at; at < text.size(); ++at) {
+        if (QStringView(text).sliced(at).startsWith(uR"("")"))
+            ++at;
+        else if (text[at] == u'"')
+            break;
+        quoted += text[at];
     }
-
-private:
-    void take(QChar c)
-    {
-        if (m_isQuoted) {
-            const bool isDoubled =
-                c == u'"' && m_text.size() > m_at + 1 && m_text[m_at + 1] == u'"';
-            if (c != u'"' || isDoubled)
-                m_cell += c;
-            else
-                m_isQuoted = false;
-            m_at += isDoubled ? 1 : 0;
-        } else if (c == u'"' && m_cell.trimmed().isEmpty()) {
-            m_cell.clear();
-            m_isQuoted = true;
-        } else if (c == m_separator) {
-            endCell();
-        } else if (c == u'\n') {
-            endLine();
-        } else if (c != u'\r') {
-            m_cell += c;
-        }
-    }
-    void endCell()
-    {
-        m_line.append(m_cell.trimmed());
-        m_cell.clear();
-    }
-    void endLine()
-    {
-        endCell();
-        if (std::ranges::any_of(m_line, [](const QString &cell) { return !cell.isEmpty(); }))
-            m_lines.append(m_line);
-        m_line.clear();
-    }
-
-    const QString &m_text;
-    QChar m_separator;
-    qsizetype m_at = 0;
-    bool m_isQuoted = false;
-    QString m_cell;
-    QStringList m_line;
-    QList<QStringList> m_lines;
-};
-
-/// Further titles that people give their columns.
-constexpr std::array kTitles{
-    std::pair{"name"_L1, NodeColumn::Id}, std::pair{"ip address"_L1, NodeColumn::Address},
-    std::pair{"host"_L1, NodeColumn::Address}, std::pair{"hostname"_L1, NodeColumn::HostName},
-    std::pair{"offset"_L1, NodeColumn::Offset}};
+    return quoted;
+}
 
 std::optional<PasteTarget> goalNamed(const QString &title)
 {
-    const QString name = title.trimmed().toLower();
-    if (name == "role"_L1 || name == "roles"_L1)
-        return PasteTarget{.isRoles = true};
-    const auto *known =
-        std::ranges::find_if(kTitles, [&name](const auto &row) { return row.first == name; });
-    const std::optional<NodeColumn> column =
-        known != kTitles.end() ? std::optional(known->second) : columnNamed(title);
+    // Further titles that people give their columns.
+    static const QHash<QString, PasteTarget> titles{
+        {u"role"_s, {.isRoles = true}},     {u"roles"_s, {.isRoles = true}},
+        {u"name"_s, {NodeColumn::Id}},      {u"ip address"_s, {NodeColumn::Address}},
+        {u"host"_s, {NodeColumn::Address}}, {u"hostname"_s, {NodeColumn::HostName}},
+        {u"offset"_s, {NodeColumn::Offset}}};
+    if (const auto known = titles.find(title.trimmed().toLower()); known != titles.end())
+        return *known;
+    const std::optional<NodeColumn> column = columnNamed(title);
     return column ? std::optional(PasteTarget{column}) : std::nullopt;
 }
 
-/// What the cells of a column look like.
-class ColumnGuess {
-public:
-    ColumnGuess(const ClusterPlan &plan, const QList<QStringList> &rows, qsizetype column)
-    {
-        for (const QStringList &row : rows) {
-            if (const QString cell = row.value(column); !cell.isEmpty())
-                m_cells.append(cell);
-        }
-        for (const NodePlan &node : plan.nodes)
-            m_ids.insert(node.id.toLower());
-    }
+/// Whether a column has cells that are not empty, and `is` holds for them all.
+bool areAll(const NodePaste &paste, qsizetype column, const auto &is)
+{
+    QStringList cells;
+    for (const QStringList &row : paste.rows)
+        cells.append(row.value(column));
+    cells.removeAll(QString());
+    return !cells.isEmpty() && std::ranges::all_of(cells, is);
+}
 
-    bool isAddress() const
-    {
-        return all([](const QString &cell) { return isIpv4(cell); });
-    }
-    bool isRoles() const
-    {
-        return all([](const QString &cell) { return rolesIn(cell).has_value(); });
-    }
-    bool isTick() const
-    {
-        return all([](const QString &cell) {
-            bool isWhole = false;
-            cell.toInt(&isWhole); // 0 and 1 are rather offsets
-            NodePlan trial;
-            return !isWhole && !setCellText(trial, NodeColumn::Receiver, cell);
-        });
-    }
-    bool isNumber() const
-    {
-        return all([](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; });
-    }
-    bool isPortNumber() const
-    {
-        return all([](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); });
-    }
-    bool isFolder() const
-    {
-        return all([](const QString &cell) { return isAbsolutePath(cell); });
-    }
-    bool isDnsName() const
-    {
-        return all([](const QString &cell) { return isHostName(cell) && cell.contains(u'.'); });
-    }
-    bool isNodeName() const
-    {
-        return all([this](const QString &cell) { return m_ids.contains(cell.toLower()); });
-    }
+bool isTick(const QString &cell)
+{
+    bool isWhole = false;
+    cell.toInt(&isWhole); // 0 and 1 are rather offsets
+    NodePlan trial;
+    return !isWhole && !setCellText(trial, NodeColumn::Receiver, cell);
+}
 
-private:
-    bool all(const auto &is) const
-    {
-        return !m_cells.isEmpty() && std::ranges::all_of(m_cells, is);
-    }
-
-    QStringList m_cells;
-    QSet<QString> m_ids;
-};
+/// What the cells of a column look like. Ticks are the first of `roles` that are left.
+PasteTarget guessGoal(const ClusterPlan &plan, const NodePaste &paste, qsizetype column,
+                      QList<NodeColumn> &roles)
+{
+    const auto all = [&](const auto &is) { return areAll(paste, column, is); };
+    if (all(isIpv4))
+        return {NodeColumn::Address};
+    if (all([](const QString &cell) { return rolesIn(cell).has_value(); }))
+        return {.isRoles = true};
+    if (all([](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
+        return {NodeColumn::Port};
+    if (all(isTick) && !roles.isEmpty())
+        return {roles.takeFirst()};
+    if (all([](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
+        return {NodeColumn::Offset};
+    if (all(isAbsolutePath))
+        return {NodeColumn::Home};
+    QSet<QString> ids;
+    for (const NodePlan &node : plan.nodes)
+        ids.insert(node.id.toLower());
+    if (all([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
+        return {NodeColumn::Id};
+    return paste.titles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
+}
 
 /// By what stands in the columns; each goal once.
 QList<PasteTarget> guessGoals(const ClusterPlan &plan, const NodePaste &paste)
@@ -157,30 +94,13 @@ QList<PasteTarget> guessGoals(const ClusterPlan &plan, const NodePaste &paste)
         if (goals[at] == PasteTarget() && !goals.contains(goal))
             goals[at] = goal;
     };
-    const bool isAlone = goals.size() == 1;
-    QList<NodeColumn> ticks{NodeColumn::Receiver, NodeColumn::Indexer, NodeColumn::Analyzer,
+    QList<NodeColumn> roles{NodeColumn::Receiver, NodeColumn::Indexer, NodeColumn::Analyzer,
                             NodeColumn::Dashboard};
+    for (qsizetype at = 0; at < goals.size(); ++at)
+        give(at, guessGoal(plan, paste, at, roles));
     for (qsizetype at = 0; at < goals.size(); ++at) {
-        const ColumnGuess cells(plan, paste.rows, at);
-        if (cells.isAddress())
-            give(at, {NodeColumn::Address});
-        else if (cells.isRoles())
-            give(at, {.isRoles = true});
-        else if (cells.isPortNumber())
-            give(at, {NodeColumn::Port});
-        else if (cells.isTick() && !ticks.isEmpty())
-            give(at, {ticks.takeFirst()});
-        else if (cells.isNumber())
-            give(at, {NodeColumn::Offset});
-        else if (cells.isFolder())
-            give(at, {NodeColumn::Home});
-        else if (cells.isNodeName())
-            give(at, {NodeColumn::Id});
-        else if (isAlone)
-            give(at, {NodeColumn::Address});
-    }
-    for (qsizetype at = 0; at < goals.size(); ++at) {
-        const bool isDnsName = ColumnGuess(plan, paste.rows, at).isDnsName();
+        const bool isDnsName = areAll(
+            paste, at, [](const QString &cell) { return isHostName(cell) && cell.contains(u'.'); });
         if (isDnsName)
             give(at, {NodeColumn::Address});
         give(at, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
@@ -205,7 +125,24 @@ std::optional<Roles> rolesIn(const QString &text)
 
 QList<QStringList> pastedCells(const QString &text)
 {
-    return CellReader(text, text.contains(u'\t') ? u'\t' : u',').read();
+    const QChar separator = text.contains(u'\t') ? u'\t' : u',';
+    QList<QStringList> lines(1);
+    QString cell;
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        const QChar c = text[at];
+        if (c == u'"' && cell.trimmed().isEmpty())
+            cell = takeQuoted(text, at);
+        else if (c == separator || c == u'\n')
+            lines.last().append(std::exchange(cell, {}).trimmed());
+        else if (c != u'\r')
+            cell += c;
+        if (c == u'\n')
+            lines.append(QStringList());
+    }
+    lines.last().append(cell.trimmed());
+    lines.removeIf(
+        [](const QStringList &line) { return std::ranges::all_of(line, &QString::isEmpty); });
+    return lines;
 }
 
 const QList<PasteTarget> &pasteGoals()

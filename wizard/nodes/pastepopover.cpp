@@ -22,10 +22,15 @@ namespace {
 
 constexpr int kShownRows = 9; // with that of the goals; more scroll
 
+void makeSecondary(QStandardItem &item)
+{
+    item.setForeground(secondaryText(QApplication::palette(), QPalette::Base));
+}
+
 /// How a value that was not copied stands in the table.
 void makeDerived(QStandardItem &item)
 {
-    item.setForeground(secondaryText(QApplication::palette(), QPalette::Base));
+    makeSecondary(item);
     QFont font = QApplication::font();
     font.setItalic(true);
     item.setFont(font);
@@ -38,21 +43,11 @@ QStandardItem *newItem(const QString &text)
     return item;
 }
 
-/// All roles of a node, as one cell shows them.
-QString rolesText(const NodePlan &node)
+bool differIn(const PasteTarget &goal, const NodePlan &one, const NodePlan &other)
 {
-    QStringList names;
-    for (int column = 0; column < kNodeColumnCount; ++column) {
-        const std::optional<Role> role = roleOf(static_cast<NodeColumn>(column));
-        if (role && node.roles.testFlag(*role))
-            names.append(columnTitle(static_cast<NodeColumn>(column)));
-    }
-    return names.join(u", "_s);
-}
-
-QString textOf(const NodePlan &node, const PasteTarget &goal)
-{
-    return goal.isRoles ? rolesText(node) : cellText(node, *goal.column);
+    if (goal.isRoles)
+        return one.roles != other.roles;
+    return goal.column && cellText(one, *goal.column) != cellText(other, *goal.column);
 }
 
 } // namespace
@@ -186,7 +181,7 @@ void PastePopover::showGoals(const QList<NodeColumn> &derived)
     for (const PasteTarget &goal : pasteGoals())
         choices.append(pasteGoalTitle(goal));
     QList<QStandardItem *> cells{newItem(tr("Column"))};
-    cells.first()->setForeground(secondaryText(QApplication::palette(), QPalette::Base));
+    makeSecondary(*cells.first());
     for (const PasteTarget &goal : std::as_const(m_paste.goals)) {
         auto *item = new QStandardItem(pasteGoalTitle(goal));
         item->setData(choices, CellDelegate::ChoicesRole);
@@ -223,12 +218,10 @@ void PastePopover::showNode(int row, const QList<NodeColumn> &derived)
     for (qsizetype i = 0; i < m_paste.goals.size(); ++i) {
         const PasteTarget &goal = m_paste.goals[i];
         QStandardItem *item = newItem(m_paste.rows[row].value(i));
-        const bool isOther = goal != PasteTarget() && !isLeftOut && !isNew &&
-                             textOf(one.node, goal) != textOf(before[one.index], goal);
-        if (isOther)
+        if (!isLeftOut && !isNew && differIn(goal, one.node, before[one.index]))
             item->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
         if (goal == PasteTarget() || isLeftOut)
-            item->setForeground(secondaryText(QApplication::palette(), QPalette::Base));
+            makeSecondary(*item);
         cells.append(item);
     }
     for (const NodeColumn column : derived) {
@@ -237,7 +230,7 @@ void PastePopover::showNode(int row, const QList<NodeColumn> &derived)
         if (isDerived)
             makeDerived(*cells.last());
         else
-            cells.last()->setForeground(secondaryText(QApplication::palette(), QPalette::Base));
+            makeSecondary(*cells.last());
     }
     m_model->appendRow(cells);
 }
