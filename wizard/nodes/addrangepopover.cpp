@@ -46,12 +46,12 @@ AddRangePopover::AddRangePopover(PlanSession &session, QWidget *host)
     form->setHorizontalSpacing(grid.g(2.0 / 3));
     form->setVerticalSpacing(grid.g(2.0 / 5));
     m_addresses = addField(form, tr("A&ddresses"), u"rangeAddressesEdit"_s, u"192.0.2.[21-27]"_s);
-    setHelp(*m_addresses.edit, tr("Enter one address per new node, or one for all."));
+    setHelp(*m_addresses, tr("Enter one address per new node, or one for all."));
     m_names = addField(form, tr("Na&mes"), u"rangeNamesEdit"_s, u"das[1-7]"_s);
-    setHelp(*m_names.edit, tr("Enter one name per new node, or one that counts up."));
+    setHelp(*m_names, tr("Enter one name per new node, or one that counts up."));
     m_hostNames =
         addField(form, tr("&Host names"), u"rangeHostNamesEdit"_s, u"das[1-7].example.org"_s);
-    setHelp(*m_hostNames.edit, columnHelp(NodeColumn::HostName));
+    setHelp(*m_hostNames, columnHelp(NodeColumn::HostName));
     addRoles(form);
     layout->addLayout(form);
     layout->addWidget(m_preview);
@@ -61,9 +61,9 @@ AddRangePopover::AddRangePopover(PlanSession &session, QWidget *host)
 
 void AddRangePopover::openFor(Roles roles, QWidget *anchor)
 {
-    for (const Field &field : {m_addresses, m_names, m_hostNames}) {
-        const QSignalBlocker blocker(field.edit);
-        field.edit->clear();
+    for (QLineEdit *field : {m_addresses, m_names, m_hostNames}) {
+        const QSignalBlocker blocker(field);
+        field->clear();
     }
     for (qsizetype i = 0; i < m_roles.size(); ++i) {
         const QSignalBlocker blocker(m_roles[i]);
@@ -71,11 +71,11 @@ void AddRangePopover::openFor(Roles roles, QWidget *anchor)
     }
     refresh();
     openAt(anchor, Grid(this).x(kRangeWidth));
-    m_addresses.edit->setFocus(Qt::PopupFocusReason);
+    m_addresses->setFocus(Qt::PopupFocusReason);
 }
 
-AddRangePopover::Field AddRangePopover::addField(QGridLayout *form, const QString &label,
-                                                 const QString &name, const QString &example) const
+QLineEdit *AddRangePopover::addField(QGridLayout *form, const QString &label, const QString &name,
+                                     const QString &example) const
 {
     auto *edit = new QLineEdit;
     edit->setObjectName(name);
@@ -86,10 +86,9 @@ AddRangePopover::Field AddRangePopover::addField(QGridLayout *form, const QStrin
     const int row = form->rowCount();
     form->addWidget(text, row, 0);
     form->addWidget(edit, row, 1);
-    QAction *error = edit->addAction(icon(u"error"_s), QLineEdit::TrailingPosition);
-    error->setVisible(false);
+    edit->addAction(icon(u"error"_s), QLineEdit::TrailingPosition)->setVisible(false);
     connect(edit, &QLineEdit::textChanged, this, &AddRangePopover::refresh);
-    return {edit, error};
+    return edit;
 }
 
 void AddRangePopover::addRoles(QGridLayout *form)
@@ -173,21 +172,17 @@ QLayout *AddRangePopover::buildFooter()
 
 void AddRangePopover::refresh()
 {
-    QString problem;
-    for (Field *field : {&m_addresses, &m_names, &m_hostNames}) {
-        const QString wrong = readField(*field);
-        if (problem.isEmpty())
-            problem = wrong;
-    }
-    if (problem.isEmpty())
-        problem = mismatch();
+    RangeRequest request;
+    for (qsizetype i = 0; i < m_roles.size(); ++i)
+        request.roles.setFlag(allRoles()[i], m_roles[i]->isChecked());
+    QStringList problems{readField(*m_addresses, request.addresses),
+                         readField(*m_names, request.names),
+                         readField(*m_hostNames, request.hostNames)};
+    problems.removeAll(QString());
+    const QString problem = problems.isEmpty() ? mismatch(request) : problems.first();
     m_nodes.clear();
-    if (problem.isEmpty()) {
-        RangeRequest request{m_addresses.values, m_names.values, m_hostNames.values, {}};
-        for (qsizetype i = 0; i < m_roles.size(); ++i)
-            request.roles.setFlag(allRoles()[i], m_roles[i]->isChecked());
+    if (problem.isEmpty())
         m_nodes = nodesOfRange(m_session.plan(), m_session.profile(), request);
-    }
     showNodes();
     say(problem);
     const auto count = static_cast<int>(m_nodes.size());
@@ -195,35 +190,35 @@ void AddRangePopover::refresh()
     m_add->setText(count == 0 ? tr("Add nodes") : tr("Add %n nodes", nullptr, count));
 }
 
-QString AddRangePopover::readField(Field &field)
+QString AddRangePopover::readField(QLineEdit &field, QStringList &values)
 {
-    const tl::expected<QStringList, RangeError> expanded = expandRange(field.edit->text());
-    field.values = expanded.value_or(QStringList());
+    const tl::expected<QStringList, RangeError> expanded = expandRange(field.text());
+    values = expanded.value_or(QStringList());
     const QString problem = expanded ? QString()
                                      : tr("%1, at character %2")
                                            .arg(expanded.error().message)
                                            .arg(expanded.error().position + 1);
-    field.error->setVisible(!problem.isEmpty());
-    field.error->setText(problem); // its name, and its tool tip
-    field.edit->setAccessibleDescription(problem.isEmpty() ? field.edit->whatsThis() : problem);
+    QAction *error = field.actions().constFirst();
+    error->setVisible(!problem.isEmpty());
+    error->setText(problem); // its name, and its tool tip
+    field.setAccessibleDescription(problem.isEmpty() ? field.whatsThis() : problem);
     return problem;
 }
 
 /// Each field gives one value for a node; one name counts up, one address is one machine for all.
-QString AddRangePopover::mismatch() const
+QString AddRangePopover::mismatch(const RangeRequest &request)
 {
     const qsizetype count =
-        std::max({m_addresses.values.size(), m_names.values.size(), m_hostNames.values.size()});
-    const auto fits = [count](const Field &field, bool oneForAll) {
-        const qsizetype size = field.values.size();
-        return size == 0 || size == count || (oneForAll && size == 1);
+        std::max({request.addresses.size(), request.names.size(), request.hostNames.size()});
+    const auto fits = [count](const QStringList &values, bool oneForAll) {
+        return values.isEmpty() || values.size() == count || (oneForAll && values.size() == 1);
     };
-    if (!fits(m_addresses, true))
-        return tr("%1 addresses for %2 nodes").arg(m_addresses.values.size()).arg(count);
-    if (!fits(m_names, true))
-        return tr("%1 names for %2 nodes").arg(m_names.values.size()).arg(count);
-    if (!fits(m_hostNames, false))
-        return tr("%1 host names for %2 nodes").arg(m_hostNames.values.size()).arg(count);
+    if (!fits(request.addresses, true))
+        return tr("%1 addresses for %2 nodes").arg(request.addresses.size()).arg(count);
+    if (!fits(request.names, true))
+        return tr("%1 names for %2 nodes").arg(request.names.size()).arg(count);
+    if (!fits(request.hostNames, false))
+        return tr("%1 host names for %2 nodes").arg(request.hostNames.size()).arg(count);
     return {};
 }
 

@@ -35,29 +35,23 @@ protected:
     void accept() override;
 
 private:
-    struct Field {
-        QLineEdit *edit = nullptr;
-        QAction *error = nullptr;
-        QStringList values{};
-    };
-
-    Field addField(QGridLayout *form, const QString &label, const QString &name,
-                   const QString &example) const;
+    QLineEdit *addField(QGridLayout *form, const QString &label, const QString &name,
+                        const QString &example) const;
     void addRoles(QGridLayout *form);
     QTableWidget *buildPreview();
     QLayout *buildFooter();
     void refresh();
-    /// What is wrong with the text of the field; empty: nothing.
-    static QString readField(Field &field);
-    QString mismatch() const;
+    /// Returns what is wrong with the text of the field; empty: nothing.
+    static QString readField(QLineEdit &field, QStringList &values);
+    static QString mismatch(const RangeRequest &request);
     void showNodes();
     void showNode(int row, const QString &machine, bool isNewId);
     void say(const QString &problem);
 
     PlanSession &m_session;
-    Field m_addresses;
-    Field m_names;
-    Field m_hostNames;
+    QLineEdit *m_addresses = nullptr;
+    QLineEdit *m_names = nullptr;
+    QLineEdit *m_hostNames = nullptr;
     QList<QCheckBox *> m_roles; ///< in the order of allRoles()
     QTableWidget *m_preview;
     StateIcon *m_stateIcon = nullptr;

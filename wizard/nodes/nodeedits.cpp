@@ -9,14 +9,6 @@ namespace das {
 
 namespace {
 
-QStringList idsOf(const ClusterPlan &plan)
-{
-    QStringList ids;
-    for (const NodePlan &node : plan.nodes)
-        ids.append(node.id);
-    return ids;
-}
-
 /// Other parts of the plan name nodes by their id.
 void rename(ClusterPlan &plan, int row, const QString &id)
 {
@@ -113,30 +105,22 @@ int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
 
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows)
 {
+    const ClusterPlan before = plan;
+    FreePorts ports(before, profile);
     QList<int> added;
-    if (rows.isEmpty())
-        return added;
-    FreePorts ports(plan, profile);
-    QList<NodePlan> copies;
-    ClusterPlan grown = plan; // so that each copy sees the names of the ones before
     for (const int row : rows) {
-        const NodePlan original = plan.nodes[row];
+        const NodePlan &original = before.nodes[row];
         NodePlan copy = original;
-        copy.id = freeName(countedUp(original.id, 1), idsOf(grown));
+        copy.id = freeId(plan, countedUp(original.id, 1));
         copy.hostName.clear();
         copy.managementHostName.clear();
         copy.database.clear();
         copy.home.clear();
         copy.snapshot.clear();
-        deriveNames(grown, original, copy);
+        deriveNames(plan, original, copy);
         ports.place(copy);
-        grown.nodes.append(copy);
-        copies.append(copy);
-    }
-    int at = rows.last() + 1;
-    for (const NodePlan &copy : std::as_const(copies)) {
-        plan.nodes.insert(at, copy);
-        added.append(at++);
+        added.append(rows.last() + 1 + static_cast<int>(added.size()));
+        plan.nodes.insert(added.last(), copy); // the next copy sees its names
     }
     return added;
 }
@@ -147,25 +131,15 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
         plan.nodes.removeAt(*row);
 }
 
-QList<int> shiftRows(ClusterPlan &plan, const QList<int> &rows, int step)
+void shiftRows(ClusterPlan &plan, const QList<int> &rows, int step)
 {
-    QList<int> moved = rows;
-    const int last = static_cast<int>(plan.nodes.size()) - 1;
-    const auto shift = [&](int &row, int limit) {
-        if (row != limit) {
-            plan.nodes.swapItemsAt(row, row + step);
-            row += step;
-        }
-    };
     // Rows that touch the edge stay, and so do the rows behind them.
-    if (step < 0) {
-        for (int i = 0; i < moved.size(); ++i)
-            shift(moved[i], i);
-    } else {
-        for (int i = static_cast<int>(moved.size()) - 1; i >= 0; --i)
-            shift(moved[i], last - (static_cast<int>(moved.size()) - 1 - i));
+    qsizetype limit = step < 0 ? 0 : plan.nodes.size() - 1;
+    for (const int row : step < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
+        if (row != limit)
+            plan.nodes.swapItemsAt(row, row + step);
+        limit -= step;
     }
-    return moved;
 }
 
 QList<NodePlan> nodesOfRange(const ClusterPlan &plan, const ProductProfile *profile,
@@ -178,10 +152,7 @@ QList<NodePlan> nodesOfRange(const ClusterPlan &plan, const ProductProfile *prof
     };
     FreePorts ports(plan, profile);
     ClusterPlan grown = plan;
-    QStringList ids = idsOf(plan);
-    QList<NodePlan> nodes;
     NodePlan neighbour = neighbourOf(plan, request.roles);
-    const bool hasNames = !request.names.isEmpty();
     for (qsizetype i = 0; i < count; ++i) {
         NodePlan node;
         node.roles = request.roles;
@@ -190,19 +161,17 @@ QList<NodePlan> nodesOfRange(const ClusterPlan &plan, const ProductProfile *prof
         const QString next = neighbour.id.isEmpty() ? u"node1"_s : countedUp(neighbour.id, 1);
         if (request.names.size() > 1)
             node.id = request.names.value(i);
-        else if (hasNames)
+        else if (!request.names.isEmpty())
             node.id = countedUp(request.names.first(), static_cast<int>(i));
         else
             node.id =
-                freeName(node.hostName.isEmpty() ? next : node.hostName.section(u'.', 0, 0), ids);
+                freeId(grown, node.hostName.isEmpty() ? next : node.hostName.section(u'.', 0, 0));
         deriveNames(grown, neighbour, node);
         ports.place(node);
-        ids.append(node.id);
         grown.nodes.append(node);
-        nodes.append(node);
         neighbour = node; // names go on counting from here
     }
-    return nodes;
+    return grown.nodes.sliced(plan.nodes.size());
 }
 
 } // namespace das

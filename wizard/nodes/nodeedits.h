@@ -23,8 +23,8 @@ int addNode(ClusterPlan &plan, const ProductProfile *profile, int row);
 /// Returns the rows of the copies.
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows);
 void removeRows(ClusterPlan &plan, const QList<int> &rows);
-/// One up (-1) or down (1), as far as there is room. Returns where the rows are then.
-QList<int> shiftRows(ClusterPlan &plan, const QList<int> &rows, int step);
+/// One up (-1) or down (1), as far as there is room.
+void shiftRows(ClusterPlan &plan, const QList<int> &rows, int step);
 
 /// What "Add by range" was told.
 struct RangeRequest {

@@ -23,17 +23,30 @@ bool isSubsequence(const QList<NodePlan> &part, const QList<NodePlan> &whole)
     return found == part.size();
 }
 
-/// The columns in which an issue shows. A collision of ports is a matter of the address, too.
-QList<NodeColumn> columnsOf(const Issue &issue)
+/// The end of the nodes that `more` has from `row` on before it goes on as `fewer` does.
+int endOfExtra(const QList<NodePlan> &more, const QList<NodePlan> &fewer, int row)
 {
-    const QString key = issue.where.section(u'/', 2, 2);
+    const qsizetype same = row < fewer.size() ? more.indexOf(fewer[row], row) : -1;
+    return static_cast<int>(same < 0 ? more.size() : same);
+}
+
+/// The columns that show the value of "nodes/1/port".
+QList<NodeColumn> columnsAt(const QString &where)
+{
+    const QString key = where.section(u'/', 2, 2);
     QList<NodeColumn> columns;
     for (int i = 0; i < kNodeColumnCount; ++i)
         if (!key.isEmpty() && columnKey(static_cast<NodeColumn>(i)) == key)
             columns.append(static_cast<NodeColumn>(i));
-    if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
-        columns.append(NodeColumn::Address);
     return columns;
+}
+
+int alignmentOf(NodeColumn column)
+{
+    const Qt::Alignment side = isNumber(column) ? Qt::AlignRight
+                               : roleOf(column) ? Qt::AlignHCenter
+                                                : Qt::AlignLeft;
+    return static_cast<int>(side | Qt::AlignVCenter);
 }
 
 } // namespace
@@ -72,10 +85,7 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
             return m_nodes[index.row()].roles.testFlag(*node) ? Qt::Checked : Qt::Unchecked;
         return {};
     case Qt::TextAlignmentRole:
-        return static_cast<int>((isNumber(column) ? Qt::AlignRight
-                                 : roleOf(column) ? Qt::AlignHCenter
-                                                  : Qt::AlignLeft) |
-                                Qt::AlignVCenter);
+        return alignmentOf(column);
     case Qt::ToolTipRole:
         if (issue != nullptr)
             return issue->detail.isEmpty() ? issue->message
@@ -135,10 +145,7 @@ QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, in
     if (role == Qt::DisplayRole)
         return columnTitle(column);
     if (role == Qt::TextAlignmentRole)
-        return static_cast<int>((isNumber(column) ? Qt::AlignRight
-                                 : roleOf(column) ? Qt::AlignHCenter
-                                                  : Qt::AlignLeft) |
-                                Qt::AlignVCenter);
+        return alignmentOf(column);
     return headerHelp(columnHelp(column), role);
 }
 
@@ -166,11 +173,7 @@ QModelIndex NodeTableModel::cellOf(const QString &where) const
     const int row = where.section(u'/', 1, 1).toInt(&isRow);
     if (!isRow || row < 0 || row >= m_nodes.size())
         return {};
-    const QString key = where.section(u'/', 2, 2);
-    for (int column = 0; column < kNodeColumnCount; ++column)
-        if (!key.isEmpty() && columnKey(columnAt(column)) == key)
-            return index(row, column);
-    return cell(row, NodeColumn::Id);
+    return cell(row, columnsAt(where).value(0, NodeColumn::Id));
 }
 
 std::optional<Severity> NodeTableModel::worstIn(NodeView view) const
@@ -212,31 +215,23 @@ void NodeTableModel::follow(const QList<NodePlan> &nodes)
 
 void NodeTableModel::insertNew(const QList<NodePlan> &nodes)
 {
-    for (qsizetype row = 0; row < nodes.size(); ++row) {
-        if (row < m_nodes.size() && m_nodes[row] == nodes[row])
-            continue;
-        qsizetype end = row + 1;
-        while (end < nodes.size() && (row >= m_nodes.size() || nodes[end] != m_nodes[row]))
-            ++end;
-        beginInsertRows({}, static_cast<int>(row), static_cast<int>(end) - 1);
-        for (qsizetype i = row; i < end; ++i)
-            m_nodes.insert(i, nodes[i]);
-        endInsertRows();
-        row = end - 1;
+    for (int row = 0; row < nodes.size(); ++row) {
+        if (const int end = endOfExtra(nodes, m_nodes, row); end > row) {
+            beginInsertRows({}, row, end - 1);
+            m_nodes = nodes.first(end) + m_nodes.sliced(row);
+            endInsertRows();
+        }
     }
 }
 
 void NodeTableModel::removeGone(const QList<NodePlan> &nodes)
 {
-    for (qsizetype row = 0; row < m_nodes.size(); ++row) {
-        if (row < nodes.size() && m_nodes[row] == nodes[row])
-            continue;
-        qsizetype end = row + 1;
-        while (end < m_nodes.size() && (row >= nodes.size() || m_nodes[end] != nodes[row]))
-            ++end;
-        beginRemoveRows({}, static_cast<int>(row), static_cast<int>(end) - 1);
-        m_nodes.remove(row, end - row);
-        endRemoveRows();
+    for (int row = 0; row < m_nodes.size(); ++row) {
+        if (const int end = endOfExtra(m_nodes, nodes, row); end > row) {
+            beginRemoveRows({}, row, end - 1);
+            m_nodes.remove(row, end - row);
+            endRemoveRows();
+        }
     }
 }
 
@@ -279,7 +274,11 @@ void NodeTableModel::followIssues()
         const QModelIndex first = cellOf(issue.where);
         if (!first.isValid())
             continue;
-        for (const NodeColumn column : columnsOf(issue)) {
+        QList<NodeColumn> columns = columnsAt(issue.where);
+        // A collision of ports is a matter of the address, too.
+        if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
+            columns.append(NodeColumn::Address);
+        for (const NodeColumn column : std::as_const(columns)) {
             const int key = first.row() * kNodeColumnCount + static_cast<int>(column);
             if (!m_issues.contains(key))
                 m_issues.insert(key, issue);

@@ -119,6 +119,11 @@ QString freeName(const QString &name, const QStringList &taken)
     return candidate;
 }
 
+QString freeId(const ClusterPlan &plan, const QString &id)
+{
+    return freeName(id, valuesOf(plan, &NodePlan::id));
+}
+
 QString renamedFor(const QString &text, const QString &fromId, const QString &toId)
 {
     const QString renamed = withReplaced(text, fromId, toId);
@@ -139,13 +144,13 @@ NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *neighbour)
 {
     NodePlan node;
     if (neighbour == nullptr) {
-        node.id = freeName(u"node1"_s, valuesOf(plan, &NodePlan::id));
+        node.id = freeId(plan, u"node1"_s);
         if (plan.pattern == Pattern::MinimumHa)
             for (const Role role : allRoles())
                 node.roles |= role;
         return node;
     }
-    node.id = freeName(countedUp(neighbour->id, 1), valuesOf(plan, &NodePlan::id));
+    node.id = freeId(plan, countedUp(neighbour->id, 1));
     node.roles = neighbour->roles;
     node.heapSize = neighbour->heapSize;
     deriveNames(plan, *neighbour, node);

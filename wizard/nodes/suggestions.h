@@ -17,6 +17,8 @@ QString addressAfter(const QString &address, int steps);
 QString folderCountedUp(const QString &folder, int steps);
 /// The first of `name`, its successors, that is not in `taken`.
 QString freeName(const QString &name, const QStringList &taken);
+/// The same among the ids of the nodes.
+QString freeId(const ClusterPlan &plan, const QString &id);
 
 /// `text`, which belongs to the node `fromId`, for the node `toId`: "dasnode1" becomes "dasnode2".
 /// A null string if `text` does not hold the id.
