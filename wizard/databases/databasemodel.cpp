@@ -31,6 +31,21 @@ DatabaseState nothingToDo()
     return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
 }
 
+bool isEditable(const DatabaseRow &row, int column)
+{
+    const bool isPlaced = row.purpose == kLocal || row.isChosen; // there is nothing but its place
+    switch (column) {
+    case DatabaseModel::NameColumn:
+        return !row.isAccount && (!isPlaced || row.isChosen);
+    case DatabaseModel::AccountColumn:
+        return !isPlaced || (row.isAccount && row.isChosen);
+    case DatabaseModel::PasswordColumn:
+        return !isPlaced;
+    default:
+        return column == DatabaseModel::ConnectionColumn;
+    }
+}
+
 } // namespace
 
 DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
@@ -70,7 +85,7 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
     if (role == StateDelegate::IconRole && column == StateColumn)
         return row.state.icon;
     if (role == CellDelegate::ChoicesRole)
-        return column == ConnectionColumn || (row.isChosen && flags(index) & Qt::ItemIsEditable)
+        return column == ConnectionColumn || (row.isChosen && isEditable(row, column))
                    ? placesOf(row)
                    : QStringList();
     if (column == PasswordColumn && role == CellDelegate::SecretRole)
@@ -83,28 +98,8 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
 Qt::ItemFlags DatabaseModel::flags(const QModelIndex &index) const
 {
     const Qt::ItemFlags flags = RowsModel::flags(index);
-    if (!index.isValid())
-        return flags;
-    const DatabaseRow &row = rows()[index.row()];
-    const bool isPlaced = row.purpose == kLocal || row.isChosen; // there is nothing but its place
-    bool isEditable = false;
-    switch (index.column()) {
-    case ConnectionColumn:
-        isEditable = true;
-        break;
-    case NameColumn:
-        isEditable = !row.isAccount && (!isPlaced || row.isChosen);
-        break;
-    case AccountColumn:
-        isEditable = !isPlaced || (row.isAccount && row.isChosen);
-        break;
-    case PasswordColumn:
-        isEditable = !isPlaced;
-        break;
-    default:
-        break;
-    }
-    return isEditable ? flags | Qt::ItemIsEditable : flags;
+    const bool canEdit = index.isValid() && isEditable(rows()[index.row()], index.column());
+    return canEdit ? flags | Qt::ItemIsEditable : flags;
 }
 
 bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int role)
@@ -144,16 +139,15 @@ QModelIndex DatabaseModel::cellOf(const QString &where) const
 
 bool DatabaseModel::isNeeded(Column column) const
 {
-    const auto isAny = [this](auto &&has) { return std::ranges::any_of(rows(), has); };
-    const bool isAccount = isAny([](const DatabaseRow &row) { return row.isAccount; });
     switch (column) {
     case ConnectionColumn:
         return m_session.plan().connections.size() > 1;
     case NameColumn:
-        return isAny([](const DatabaseRow &row) { return !row.isAccount; });
+        return !std::ranges::all_of(rows(), &DatabaseRow::isAccount);
     case AccountColumn:
     case PasswordColumn:
-        return isAccount || hasAccounts(m_session.plan());
+        return std::ranges::any_of(rows(), &DatabaseRow::isAccount) ||
+               hasAccounts(m_session.plan());
     default:
         return true;
     }

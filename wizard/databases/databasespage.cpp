@@ -8,7 +8,6 @@
 #include "databases/serverrows.h"
 #include "databases/sqlview.h"
 #include "look/icons.h"
-#include "pack/jars.h"
 #include "probe/probe.h"
 #include "product/jarbutton.h"
 #include "support/text.h"
@@ -78,15 +77,12 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     body()->addWidget(m_tabs);
     m_form = addForm();
     m_form->leaveOut(&ServerRows::isShown);
-    m_rows = new ServerRows(*m_form, session, this);
-    connect(m_rows, &ServerRows::driverWanted, this, &DatabasesPage::chooseDriverJar);
-    connect(m_rows, &ServerRows::changed, this, &DatabasesPage::reload);
+    m_rows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addTable();
     addConnectionTest();
     addSql();
-    const ConnectionTests &tests = ConnectionTests::of(session);
-    connect(&tests, &ConnectionTests::changed, this, [this] {
+    connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
             loadTabs(plan());
             loadTable(plan());
@@ -126,8 +122,11 @@ bool DatabasesPage::focusWhere(const QString &where)
         m_table->setFocus(Qt::OtherFocusReason);
         return true;
     }
-    if (where.startsWith("connections/"_L1))
-        choose(where.section(u'/', 1, 1));
+    if (where.startsWith("connections/"_L1)) {
+        loadTabs(plan());
+        const DatabaseConnection &wanted = connectionNamed(plan(), where.section(u'/', 1, 1));
+        m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(wanted)));
+    }
     return PlanPage::focusWhere(where);
 }
 
@@ -176,9 +175,8 @@ void DatabasesPage::addTable()
                          [on](ClusterPlan &plan) { setAccounts(plan, on); });
     });
     m_create = newButton({}, u"createDatabasesButton"_s);
-    connect(m_create, &QPushButton::clicked, this, [this] {
-        askToCreate(databasesToCreate(ConnectionTests::of(session()).tests({kDatabaseProbe})));
-    });
+    connect(m_create, &QPushButton::clicked, this,
+            [this] { askToCreate(databasesToCreate(tests())); });
     QPushButton *sql = newButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(sql, &QPushButton::clicked, this,
             [this, sql] { m_sqlPopover->openAt(sql, Grid(this).x(kSqlWidth)); });
@@ -231,14 +229,9 @@ QString DatabasesPage::chosen() const
     return connectionNamed(plan(), m_tabs->tabData(m_tabs->currentIndex()).toString()).name;
 }
 
-void DatabasesPage::choose(const QString &name)
+QList<ConnectionTest> DatabasesPage::tests() const
 {
-    const DatabaseConnection &wanted = connectionNamed(plan(), name);
-    loadTabs(plan());
-    for (int i = 0; i < m_tabs->count(); ++i) {
-        if (m_tabs->tabData(i) == wanted.name)
-            m_tabs->setCurrentIndex(i);
-    }
+    return ConnectionTests::of(session()).tests({kDatabaseProbe});
 }
 
 /// The tabs stand in the order of the connections.
@@ -251,12 +244,12 @@ void DatabasesPage::loadTabs(const ClusterPlan &plan)
         m_tabs->removeTab(m_tabs->count() - 1);
     while (m_tabs->count() < count)
         m_tabs->addTab({});
-    const QList<ConnectionTest> tests = ConnectionTests::of(session()).tests({kDatabaseProbe});
+    const QList<ConnectionTest> tested = tests();
     for (int i = 0; i < count; ++i) {
         const DatabaseConnection &connection = plan.connections[i];
         const QList<Issue> issues = session().issuesUnder({u"connections/"_s + connection.name});
         m_tabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
-        m_tabs->setTabIcon(i, icon(iconNameOf(tests, issues, connection)));
+        m_tabs->setTabIcon(i, icon(iconNameOf(tested, issues, connection)));
         m_tabs->setTabData(i, connection.name);
         if (connection.name == before)
             m_tabs->setCurrentIndex(i);
@@ -280,8 +273,7 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
                                        : QString());
     m_accounts->setVisible(!areAccounts);
     m_accounts->setChecked(hasAccounts(plan));
-    const auto missing = static_cast<int>(
-        databasesToCreate(ConnectionTests::of(session()).tests({kDatabaseProbe})).size());
+    const auto missing = static_cast<int>(databasesToCreate(tests()).size());
     m_create->setText(tr("&Create %n databases...", nullptr, missing));
     m_create->setVisible(missing > 0);
     const bool hasLocal = !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
@@ -290,20 +282,6 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
                                 "names on the Nodes and roles page.")
                                  .arg(plan.nodes.first().database));
     m_localHint->setVisible(hasLocal);
-}
-
-void DatabasesPage::chooseDriverJar()
-{
-    dialogs().openFile(
-        tr("Choose the JDBC driver"), tr("Java archives (*.jar)"), u"jars"_s,
-        [this, name = chosen()](const QString &path) {
-            session().update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
-                DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool isNew = jarNamed(path).isNewConnectorJ();
-                connection.driverJar = path;
-                connection.driverClass = connection.type->driverClasses[isNew ? 1 : 0];
-            });
-        });
 }
 
 void DatabasesPage::addServer()

@@ -17,6 +17,7 @@ class Popover;
 class SecondaryLabel;
 class ServerRows;
 class SqlView;
+struct ConnectionTest;
 
 /// The connections to database servers, one at a time, and what goes where.
 class DatabasesPage : public PlanPage {
@@ -31,7 +32,6 @@ public:
 
 protected:
     void load(const ClusterPlan &plan) override;
-    /// The server is mostly right: one begins with its host.
 
 private:
     void addHeaderButtons();
@@ -40,10 +40,9 @@ private:
     void addSql();
     /// The connection that the form shows.
     QString chosen() const;
-    void choose(const QString &name);
+    QList<ConnectionTest> tests() const;
     void loadTabs(const ClusterPlan &plan);
     void loadTable(const ClusterPlan &plan);
-    void chooseDriverJar();
     void addServer();
     void removeServer();
     void askToCreate(const QStringList &names);

@@ -2,6 +2,7 @@
 
 #include "databases/databaseedits.h"
 #include "databases/databasespage.h"
+#include "pack/jars.h"
 #include "session/plansession.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/fieldhelp.h"
@@ -47,10 +48,11 @@ QStringList typeTitles()
 
 } // namespace
 
-ServerRows::ServerRows(Form &form, PlanSession &session, QObject *parent)
-    : QObject(parent),
+ServerRows::ServerRows(PlanPage &page, Form &form)
+    : QObject(&page),
+      m_page(page),
       m_form(form),
-      m_session(session)
+      m_session(form.session())
 {
     addServerRow();
     addHostRow();
@@ -122,7 +124,7 @@ void ServerRows::addServerRow()
     QPushButton *choose = row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     choose->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
     m_driver->setFocusProxy(choose);
-    connect(choose, &QPushButton::clicked, this, &ServerRows::driverWanted);
+    connect(choose, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
 }
 
 void ServerRows::addHostRow()
@@ -215,10 +217,24 @@ void ServerRows::addMadeUrlRow()
     connect(edit, &QPushButton::clicked, this, &ServerRows::editUrl);
 }
 
+void ServerRows::chooseDriverJar()
+{
+    m_page.dialogs().openFile(
+        tr("Choose the JDBC driver"), tr("Java archives (*.jar)"), u"jars"_s,
+        [this, name = m_name](const QString &path) {
+            m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
+                DatabaseConnection &connection = connectionNamed(plan, name);
+                const bool isNew = jarNamed(path).isNewConnectorJ();
+                connection.driverJar = path;
+                connection.driverClass = connection.type->driverClasses[isNew ? 1 : 0];
+            });
+        });
+}
+
 void ServerRows::editUrl()
 {
     m_editedUrls.insert(m_name);
-    emit changed();
+    m_page.reload();
     m_form.focusWhere(connectionKey("url"_L1));
 }
 
@@ -227,7 +243,7 @@ void ServerRows::leaveUrl()
     m_editedUrls.remove(m_name);
     m_session.update(tr("change to host and port"),
                      [this](ClusterPlan &plan) { connectionNamed(plan, m_name).url.clear(); });
-    emit changed();
+    m_page.reload();
     m_form.focusWhere(connectionKey("host"_L1));
 }
 

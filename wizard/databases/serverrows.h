@@ -12,6 +12,7 @@ class Form;
 class FormRow;
 struct Issue;
 class PasswordField;
+class PlanPage;
 class PlanSession;
 class RememberCheck;
 
@@ -20,7 +21,7 @@ class ServerRows : public QObject {
     Q_OBJECT
 
 public:
-    ServerRows(Form &form, PlanSession &session, QObject *parent);
+    ServerRows(PlanPage &page, Form &form);
 
     /// Shows the connection of that name from now on.
     void choose(const QString &name);
@@ -29,11 +30,6 @@ public:
     /// After the form has loaded.
     void load(const ClusterPlan &plan);
 
-signals:
-    void driverWanted();
-    /// The rows show something else, though the plan is as it was.
-    void changed();
-
 private:
     void addServerRow();
     void addHostRow();
@@ -41,10 +37,12 @@ private:
     void addAccountRows();
     void addRememberRow();
     void addMadeUrlRow();
+    void chooseDriverJar();
     void editUrl();
     void leaveUrl();
     QString driverText(const DatabaseConnection &connection) const;
 
+    PlanPage &m_page;
     Form &m_form;
     PlanSession &m_session;
     QString m_name;
