@@ -5,7 +5,6 @@
 #include "eventstore/hadoophosts.h"
 #include "eventstore/hostspanel.h"
 #include "plan/databases.h"
-#include "profile/productprofile.h"
 #include "widgets/choicecard.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
@@ -77,13 +76,13 @@ QString EventStorePage::helpText() const
 void EventStorePage::load(const ClusterPlan &plan)
 {
     const bool isHBase = plan.eventStore.kind == EventStoreKind::HBase;
+    const bool hasHdfs = usesHdfs(session().profile());
     (isHBase ? m_hbase : m_database)->setChosen(true);
-    m_hbase->button()->setText(productUsesHdfs() ? tr("&HBase, with index files in HDFS")
-                                                 : tr("&HBase"));
+    m_hbase->button()->setText(hasHdfs ? tr("&HBase, with index files in HDFS") : tr("&HBase"));
     m_database->button()->setText(u'&' + plan.connection().type->title);
     m_quorumRow->setVisible(isHBase);
     m_masterRow->setVisible(isHBase);
-    m_hdfsRow->setVisible(isHBase && productUsesHdfs());
+    m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
     m_connection->setVisible(isHBase); // databases are tested on their own page
     m_hosts->setVisible(isHBase || !plan.hosts.isEmpty());
@@ -91,7 +90,7 @@ void EventStorePage::load(const ClusterPlan &plan)
     QStringList keys{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         keys.append(u"eventStore"_s);
-    else if (!productUsesHdfs())
+    else if (!hasHdfs)
         keys.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
     m_issues->setPrefixes(keys);
     m_form->load(plan);
@@ -104,12 +103,6 @@ void EventStorePage::keyPressEvent(QKeyEvent *event)
         m_hosts->paste();
     else
         PlanPage::keyPressEvent(event);
-}
-
-bool EventStorePage::productUsesHdfs() const
-{
-    const ProductProfile *profile = session().profile();
-    return profile != nullptr && profile->traits.analyticsFileSystem;
 }
 
 void EventStorePage::addCards()

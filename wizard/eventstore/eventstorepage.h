@@ -27,7 +27,6 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    bool productUsesHdfs() const;
     void addCards();
     void addQuorumRow();
     void addHBaseRows();

@@ -1,5 +1,6 @@
 #include "eventstore/hadoophosts.h"
 
+#include "profile/productprofile.h"
 #include "support/text.h"
 #include "validate/ruletools.h"
 
@@ -24,6 +25,11 @@ void add(QList<HadoopHost> &hosts, const QString &name, const QString &use)
 }
 
 } // namespace
+
+bool usesHdfs(const ProductProfile *profile)
+{
+    return profile != nullptr && profile->traits.analyticsFileSystem;
+}
 
 QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs)
 {

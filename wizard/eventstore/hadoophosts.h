@@ -7,11 +7,19 @@
 
 namespace das {
 
-/// A host that the event store names.
+struct ProductProfile;
+
+/// A host that the event store names, or a line of the hosts file.
 struct HadoopHost {
     QString name;
     QStringList uses; ///< "ZooKeeper", "HBase master", "NameNode"
+    QString address = {};
+
+    bool operator==(const HadoopHost &) const = default;
 };
+
+/// Whether the product keeps its index files in HDFS; not if there is none.
+bool usesHdfs(const ProductProfile *profile);
 
 /// The hosts of the quorum, of the HBase master and, `withHdfs`, of HDFS, each once; none where the
 /// events are in a database.

@@ -1,7 +1,5 @@
 #include "eventstore/hostsmodel.h"
 
-#include "eventstore/hadoophosts.h"
-#include "profile/productprofile.h"
 #include "session/plansession.h"
 
 #include <algorithm>
@@ -11,19 +9,19 @@ namespace das {
 HostsModel::HostsModel(PlanSession &session, QObject *parent)
     : RowsModel(
           {{.title = tr("Name"),
-            .text = &HostRow::name,
+            .text = &HadoopHost::name,
             .help = tr("The host name that Hadoop uses. Every node gets it in its hosts file."),
             .isEditable = true},
            {.title = tr("Address"),
-            .text = &HostRow::address,
+            .text = &HadoopHost::address,
             .help = tr("The host's IP address, as seen from the nodes."),
             .isEditable = true},
-           {tr("Services"), &HostRow::usedAs}},
+           {tr("Services"), [](const HadoopHost &host) { return host.uses.join(u", "_s); }}},
           parent),
       m_session(session)
 {
-    connect(&session, &PlanSession::planChanged, this, [this] { setRows(makeRows()); });
-    setRows(makeRows());
+    connect(&session, &PlanSession::planChanged, this, &HostsModel::reload);
+    reload();
 }
 
 bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int role)
@@ -39,7 +37,7 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
 
 QStringList HostsModel::missingNames() const
 {
-    return missingHostNames(m_session.plan(), usesHdfs());
+    return missingHostNames(m_session.plan(), usesHdfs(m_session.profile()));
 }
 
 void HostsModel::addHosts(const QStringList &names)
@@ -78,16 +76,10 @@ void HostsModel::removeHosts(const QList<int> &rowNumbers)
                      });
 }
 
-bool HostsModel::usesHdfs() const
+void HostsModel::reload()
 {
-    const ProductProfile *profile = m_session.profile();
-    return profile != nullptr && profile->traits.analyticsFileSystem;
-}
-
-QList<HostRow> HostsModel::makeRows() const
-{
-    const QList<HadoopHost> used = hadoopHosts(m_session.plan(), usesHdfs());
-    QList<HostRow> rows;
+    const QList<HadoopHost> used = hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
+    QList<HadoopHost> rows;
     for (const HostEntry &entry : m_session.plan().hosts) {
         QStringList uses;
         for (const HadoopHost &host : used) {
@@ -95,9 +87,9 @@ QList<HostRow> HostsModel::makeRows() const
                 uses += host.uses;
         }
         uses.removeDuplicates();
-        rows.append({entry.name, entry.address, uses.join(u", "_s)});
+        rows.append({entry.name, uses, entry.address});
     }
-    return rows;
+    setRows(rows);
 }
 
 } // namespace das

@@ -1,23 +1,14 @@
 #pragma once
 
-#include "plan/clusterplan.h"
+#include "eventstore/hadoophosts.h"
 #include "widgets/rowsmodel.h"
 
 namespace das {
 
 class PlanSession;
 
-/// A line of the hosts file, as a row of the table.
-struct HostRow {
-    QString name;
-    QString address;
-    QString usedAs; ///< "ZooKeeper, HBase master"
-
-    bool operator==(const HostRow &) const = default;
-};
-
 /// The host names of the plan with their addresses; both can be edited.
-class HostsModel : public RowsModel<HostRow> {
+class HostsModel : public RowsModel<HadoopHost> {
     Q_OBJECT
 
 public:
@@ -35,8 +26,7 @@ public:
     void removeHosts(const QList<int> &rowNumbers);
 
 private:
-    bool usesHdfs() const;
-    QList<HostRow> makeRows() const;
+    void reload();
 
     PlanSession &m_session;
 };

@@ -30,9 +30,8 @@ constexpr int kEmptyRows = 4;
 
 } // namespace
 
-HostsPanel::HostsPanel(PlanSession &session, QWidget *parent)
-    : QWidget(parent),
-      m_model(new HostsModel(session, this)),
+HostsPanel::HostsPanel(PlanSession &session)
+    : m_model(new HostsModel(session, this)),
       m_table(new PlanTable(u"hostsTable"_s))
 {
     auto *layout = newLayout<QVBoxLayout>(this);
@@ -110,7 +109,10 @@ void HostsPanel::addMissing()
 {
     const int row = m_model->rowCount();
     m_model->addHosts(m_model->missingNames());
-    editAddressOf(row);
+    const QModelIndex address = m_model->index(row, HostsModel::AddressColumn);
+    m_table->setCurrentIndex(address);
+    m_table->setFocus(Qt::OtherFocusReason);
+    m_table->edit(address);
 }
 
 void HostsPanel::paste()
@@ -154,14 +156,6 @@ void HostsPanel::showRows()
     const bool isEmpty = m_model->rowCount() == 0;
     m_empty->setVisible(isEmpty);
     m_table->setHeightByRows(isEmpty ? kEmptyRows : kFewestRows, kMaxHostRows);
-}
-
-void HostsPanel::editAddressOf(int row)
-{
-    const QModelIndex address = m_model->index(row, HostsModel::AddressColumn);
-    m_table->setCurrentIndex(address);
-    m_table->setFocus(Qt::OtherFocusReason);
-    m_table->edit(address);
 }
 
 } // namespace das

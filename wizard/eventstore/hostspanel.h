@@ -16,9 +16,8 @@ class HostsPanel : public QWidget {
     Q_OBJECT
 
 public:
-    explicit HostsPanel(PlanSession &session, QWidget *parent = nullptr);
+    explicit HostsPanel(PlanSession &session);
 
-    HostsModel &model() const { return *m_model; }
     /// Selects the host; false if there is none of that name.
     bool focusHost(const QString &name);
     /// Takes in the lines of a hosts file from the clipboard.
@@ -34,7 +33,6 @@ private:
     void addMissing();
     void removeSelected();
     void showRows();
-    void editAddressOf(int row);
 
     HostsModel *m_model;
     PlanTable *m_table;
