@@ -57,7 +57,8 @@ void HomeWatch::lookLater()
     m_product = m_session.plan().product;
     m_watcher.setFuture({}); // what is read of other homes is dropped
     m_watcher.setFuture(QtConcurrent::run([places = *m_wanted, product = m_product] {
-        return Found{surveyHomes(places.homes, product), surveyJars(places)};
+        return PackSurveys{
+            .source = {}, .homes = surveyHomes(places.homes, product), .jars = surveyJars(places)};
     }));
 }
 

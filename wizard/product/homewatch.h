@@ -4,7 +4,6 @@
 
 #include <QFileSystemWatcher>
 #include <QFutureWatcher>
-#include <QHash>
 #include <QObject>
 #include <QTimer>
 
@@ -24,11 +23,6 @@ public:
     explicit HomeWatch(PlanSession &session, QObject *parent = nullptr);
 
 private:
-    struct Found {
-        QHash<QString, PackSurvey> homes;
-        JarSurveys jars;
-    };
-
     JarPlaces places() const;
     void follow();
     void lookLater();
@@ -37,7 +31,7 @@ private:
     QTimer m_typing; ///< they are read when typing pauses
     std::optional<JarPlaces> m_wanted;
     QString m_product; ///< of the plan; tells those homes apart that do not do so themselves
-    QFutureWatcher<Found> m_watcher;
+    QFutureWatcher<PackSurveys> m_watcher;     ///< without the source
     QFileSystemWatcher *m_downloads = nullptr; ///< made at the first look: the window comes first
 };
 

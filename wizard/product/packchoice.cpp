@@ -69,42 +69,20 @@ StepStatus PackChoice::status() const
         return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};
     if (!m_inspection)
         return {.summary = title, .state = StepState::Running};
-    switch (m_inspection->outcome) {
-    case PackOutcome::Recognised:
-        if (m_inspection->productId != plan().product)
-            return {.summary = tr("Wrong pack version"), .state = StepState::Error};
-        return {.summary = title, .state = StepState::Complete};
-    case PackOutcome::Unclear:
-        return {.summary = tr("Unknown pack version"), .state = StepState::Error};
-    case PackOutcome::NotSupported:
-        return {.summary = tr("Pack not supported"), .state = StepState::Error};
-    case PackOutcome::Unreadable:
-        return {.summary = tr("Cannot read the pack"), .state = StepState::Error};
-    case PackOutcome::Missing:
-        break;
-    }
-    return {.summary = tr("Pack not found"), .state = StepState::Warning};
+    if (m_inspection->profile == nullptr)
+        return m_inspection->status;
+    if (m_inspection->profile->id != plan().product)
+        return {.summary = tr("Wrong pack version"), .state = StepState::Error};
+    return {.summary = title, .state = StepState::Complete};
 }
 
 QString PackChoice::reasonNotReady() const
 {
     if (!m_inspection)
         return m_wanted.isEmpty() ? QString() : tr("Reading the product pack");
-    switch (m_inspection->outcome) {
-    case PackOutcome::Recognised:
-        return m_inspection->productId == plan().product
-                   ? QString()
-                   : tr("Choose a pack of the planned version");
-    case PackOutcome::Unclear:
-        return tr("Choose the version of the pack");
-    case PackOutcome::NotSupported:
-        return tr("Choose a supported pack");
-    case PackOutcome::Unreadable:
-        return tr("Choose another pack");
-    case PackOutcome::Missing:
-        break;
-    }
-    return {};
+    if (m_inspection->profile != nullptr && m_inspection->profile->id != plan().product)
+        return tr("Choose a pack of the planned version");
+    return m_inspection->reasonNotReady;
 }
 
 void PackChoice::load(const ClusterPlan &plan)
@@ -225,12 +203,11 @@ void PackChoice::inspect()
     if (m_wanted.isEmpty()) {
         m_reading.stop();
         showState();
-        emit m_page.statusChanged();
-        return;
+    } else {
+        m_reading.start();
+        m_watcher.setFuture(
+            QtConcurrent::run(inspectPack, m_wanted, m_mayAdopt ? QString() : plan().product));
     }
-    m_reading.start();
-    m_watcher.setFuture(
-        QtConcurrent::run(inspectPack, m_wanted, m_mayAdopt ? QString() : plan().product));
     emit m_page.statusChanged();
 }
 
@@ -238,13 +215,12 @@ void PackChoice::inspected(const PackInspection &inspection)
 {
     m_reading.stop();
     m_inspection = inspection;
-    if (m_mayAdopt && inspection.outcome == PackOutcome::Recognised) {
-        adoptProduct(inspection.productId);
+    if (m_mayAdopt && inspection.profile != nullptr) {
+        adoptProduct(inspection.profile->id);
         m_session.endMerge();
         m_mayAdopt = false;
     }
-    const bool isThere = inspection.outcome != PackOutcome::Missing;
-    m_session.setSourceSurvey(isThere ? std::optional(inspection.survey) : std::nullopt);
+    m_session.setSourceSurvey(inspection.survey);
     showState();
     emit m_page.statusChanged();
 }
@@ -254,7 +230,7 @@ void PackChoice::adoptProduct(const QString &id)
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kMergeKey);
-    if (m_inspection->outcome == PackOutcome::Unclear) {
+    if (!m_inspection->candidates.isEmpty()) {
         m_mayAdopt = false;
         inspect();
     }
@@ -262,18 +238,16 @@ void PackChoice::adoptProduct(const QString &id)
 
 void PackChoice::showState()
 {
-    const bool isRecognised = m_inspection && m_inspection->outcome == PackOutcome::Recognised;
     m_sign->setVisible(m_inspection.has_value());
     if (m_inspection) {
-        const bool isMissing = m_inspection->outcome == PackOutcome::Missing;
+        const bool isRecognised = m_inspection->profile != nullptr;
+        const bool isMissing = !m_inspection->survey;
         m_sign->setIcon(icon(isRecognised ? u"ok"_s : isMissing ? u"warning"_s : u"error"_s));
         m_sign->setText(isRecognised ? tr("Detected pack") : m_inspection->problem.message);
         m_path->setAccessibleDescription(m_sign->text());
     }
     showPack();
-    const bool isUsable =
-        !m_inspection || isRecognised || m_inspection->outcome == PackOutcome::Missing;
-    m_sample->setVisible(!isRecognised && isUsable && (m_wanted.isEmpty() || m_inspection));
+    m_sample->setVisible(m_inspection ? !m_inspection->survey : m_wanted.isEmpty());
 }
 
 QList<Issue> PackChoice::notices() const

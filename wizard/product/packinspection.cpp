@@ -10,64 +10,69 @@ namespace das {
 
 namespace {
 
-PackInspection failed(PackInspection inspection, const Error &error)
+PackInspection unusable(const QString &path, const QString &reason, const QString &summary,
+                        const QString &advice, const Issue &problem)
 {
-    inspection.outcome = PackOutcome::Unreadable;
-    inspection.survey.path = inspection.path;
-    inspection.survey.problem = error.text();
-    inspection.problem = {
-        .id = {},
-        .message =
-            Text::tr("%1 is not a valid product pack").arg(QFileInfo(inspection.path).fileName()),
-        .detail = error.text()};
-    return inspection;
+    PackSurvey survey;
+    survey.path = path;
+    survey.problem = reason;
+    return {.survey = survey,
+            .problem = problem,
+            .status = {.summary = summary, .state = StepState::Error},
+            .reasonNotReady = advice};
+}
+
+PackInspection unreadable(const QString &path, const Error &error)
+{
+    return unusable(
+        path, error.text(), Text::tr("Cannot read the pack"), Text::tr("Choose another pack"),
+        {.id = {},
+         .message = Text::tr("%1 is not a valid product pack").arg(QFileInfo(path).fileName()),
+         .detail = error.text()});
+}
+
+PackInspection unrecognised(const QString &path, const RecognisedPack &pack)
+{
+    if (pack.candidates.isEmpty())
+        return unusable(path, pack.reason, Text::tr("Pack not supported"),
+                        Text::tr("Choose a supported pack"),
+                        {.id = {},
+                         .message = Text::tr("%1 is not supported").arg(pack.versionLine),
+                         .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.cause)});
+    PackInspection unclear = unusable(path, pack.reason, Text::tr("Unknown pack version"),
+                                      Text::tr("Choose the version of the pack"),
+                                      {.id = {},
+                                       .severity = Severity::Warning,
+                                       .message = Text::tr("Which version is this pack?"),
+                                       .detail = Text::tr("Its files match several versions.")});
+    unclear.candidates = pack.candidates;
+    return unclear;
 }
 
 } // namespace
 
 PackInspection inspectPack(const QString &path, const QString &product)
 {
-    PackInspection inspection;
-    inspection.path = path;
-    if (!QFileInfo::exists(path)) {
-        inspection.problem = {
-            .id = {},
-            .severity = Severity::Warning,
-            .message = Text::tr("%1 does not exist").arg(path),
-            .detail = Text::tr(
-                "Choose the zip or folder of the product pack. You can continue without it.")};
-        return inspection;
-    }
+    if (!QFileInfo::exists(path))
+        return {
+            .problem =
+                {.id = {},
+                 .severity = Severity::Warning,
+                 .message = Text::tr("%1 does not exist").arg(path),
+                 .detail = Text::tr(
+                     "Choose the zip or folder of the product pack. You can continue without it.")},
+            .status = {.summary = Text::tr("Pack not found"), .state = StepState::Warning}};
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
-        return failed(inspection, pack.error());
+        return unreadable(path, pack.error());
     const Result<RecognisedPack> recognised = recognisePack(**pack, product);
     if (!recognised)
-        return failed(inspection, recognised.error());
-    if (recognised->profile == nullptr) {
-        inspection.outcome = PackOutcome::NotSupported;
-        inspection.survey.path = path;
-        inspection.survey.problem = recognised->reason;
-        inspection.candidates = recognised->candidates;
-        if (!inspection.candidates.isEmpty()) {
-            inspection.outcome = PackOutcome::Unclear;
-            inspection.problem = {.id = {},
-                                  .severity = Severity::Warning,
-                                  .message = Text::tr("Which version is this pack?"),
-                                  .detail = Text::tr("Its files match several versions.")};
-            return inspection;
-        }
-        inspection.problem = {
-            .id = {},
-            .message = Text::tr("%1 is not supported").arg(recognised->versionLine),
-            .detail = Text::tr("Detected from bin/version.txt. %1.").arg(recognised->cause)};
-        return inspection;
-    }
-    inspection.outcome = PackOutcome::Recognised;
-    inspection.productId = recognised->profile->id;
-    inspection.survey = surveyPack(**pack, *recognised->profile);
-    inspection.survey.path = path;
-    return inspection;
+        return unreadable(path, recognised.error());
+    if (recognised->profile == nullptr)
+        return unrecognised(path, *recognised);
+    PackSurvey survey = surveyPack(**pack, *recognised->profile);
+    survey.path = path;
+    return {recognised->profile, survey};
 }
 
 QString productName(const ProductProfile &profile)

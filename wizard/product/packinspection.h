@@ -3,23 +3,25 @@
 #include "pack/packsurvey.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"
+#include "steps/stepstatus.h"
 
-#include <QList>
-#include <QString>
 #include <QStringList>
+
+#include <optional>
 
 namespace das {
 
-enum class PackOutcome : quint8 { Recognised, Unclear, NotSupported, Missing, Unreadable };
-
 /// What was found at the path of a stock pack.
 struct PackInspection {
-    QString path;
-    PackOutcome outcome = PackOutcome::Missing;
-    QString productId;      ///< of the recognised profile
-    QStringList candidates; ///< ids of those that an unclear pack may be
-    Issue problem;          ///< why it is not recognised
-    PackSurvey survey;      ///< what the rules judge, or why the pack is of no use
+    const ProductProfile *profile = nullptr; ///< nullptr: it is not recognised
+    /// What the rules judge, or why the pack is of no use; none if nothing is there.
+    std::optional<PackSurvey> survey = {};
+
+    // Of a pack that is not recognised:
+    Issue problem = {};
+    StepStatus status = {};
+    QString reasonNotReady = {};
+    QStringList candidates = {}; ///< ids of the versions that it may be
 };
 
 /// Opens the pack at `path`, recognises it and looks through it. `product`: which it is, where it

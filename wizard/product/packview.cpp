@@ -30,12 +30,9 @@ void PackView::showInspection(const PackInspection &inspection, const QString &p
                               const QList<Issue> &notices)
 {
     clear();
-    const ProductProfile *profile = profileById(inspection.productId);
-    if (inspection.outcome == PackOutcome::Unclear) {
-        addChoice(inspection);
-        setAccessibleName(inspection.problem.message);
-    } else if (profile == nullptr) {
-        m_layout->addWidget(new IssuePanel(inspection.problem));
+    const ProductProfile *profile = inspection.profile;
+    if (profile == nullptr) {
+        addProblem(inspection);
         setAccessibleName(inspection.problem.message);
     } else {
         if (plannedProduct != profile->id)
@@ -60,13 +57,11 @@ void PackView::clear()
     layout()->addWidget(m_content);
 }
 
-void PackView::addChoice(const PackInspection &inspection)
+void PackView::addProblem(const PackInspection &inspection)
 {
     m_layout->addWidget(new IssuePanel(inspection.problem));
     for (const QString &id : inspection.candidates) {
-        auto *choice = new QPushButton(profileById(id)->title);
-        choice->setObjectName(u"choose-"_s + id);
-        choice->setAutoDefault(false);
+        QPushButton *choice = newButton(profileById(id)->title, u"choose-"_s + id);
         connect(
             choice, &QPushButton::clicked, this, [this, id] { emit productChosen(id); },
             Qt::QueuedConnection);

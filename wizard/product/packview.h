@@ -29,7 +29,8 @@ signals:
     void productChosen(const QString &id);
 
 private:
-    void addChoice(const PackInspection &inspection);
+    /// With a button for each version that the pack may be.
+    void addProblem(const PackInspection &inspection);
     void addMismatch(const ProductProfile &pack, const QString &plannedProduct);
     QLabel *addLine(const QString &iconName, const QString &text);
 
