@@ -7926,6 +7926,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>سجّل الدخول بالمستخدم AdminUser من user-mgt.xml: في الأصل admin وكلمة المرور admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>حزمة غير مقروءة</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>اختر حزمة أخرى</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>حزمة غير مدعومة</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>اختر حزمة مدعومة</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>إصدار الحزمة غير معروف</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>اختر إصدار الحزمة</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>الحزمة غير موجودة</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -8023,40 +8051,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>اسم لكل عقدة جديدة، أو اسم ينتهي برقم متزايد.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>لا تنضم العقد إلا إلى أعضاء من النطاق نفسه.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>يعمل واحد، ويتولى الآخر عنه. إذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>المسار نفسه على كل عقدة، ويشير كل منها إلى مجلد تثبيتها.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>في وضع HA تستأنف المستقبِلات استعلاماتها بعد إعادة التشغيل.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>يشفّر كلمات المرور في ملفات الإعداد. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>من صفر محلِّلات</numerusform>
-            <numerusform>من محلِّل واحد</numerusform>
-            <numerusform>من محلِّلين</numerusform>
-            <numerusform>من %n محلِّلات</numerusform>
-            <numerusform>من %n محلِّلًا</numerusform>
-            <numerusform>من %n محلِّل</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8795,18 +8789,6 @@ before: %2</source>
     <message>
         <source>Pass&amp;word</source>
         <translation>&amp;كلمة المرور</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>تغيير ملف jar لبرنامج التشغيل</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>اختيار ملف jar لبرنامج التشغيل</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>أرشيفات Java (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10400,6 +10382,37 @@ before: %2</source>
         <source>Advanced</source>
         <translation>متقدم</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>من صفر محلِّلات</numerusform>
+            <numerusform>من محلِّل واحد</numerusform>
+            <numerusform>من محلِّلين</numerusform>
+            <numerusform>من %n محلِّلات</numerusform>
+            <numerusform>من %n محلِّلًا</numerusform>
+            <numerusform>من %n محلِّل</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>لا تنضم العقد إلا إلى أعضاء من النطاق نفسه.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>يعمل واحد، ويتولى الآخر عنه. إذا زاد عدد الرؤساء على المحلِّلات لم يبدأ Spark.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>المسار نفسه على كل عقدة، ويشير كل منها إلى مجلد تثبيتها.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>في وضع HA تستأنف المستقبِلات استعلاماتها بعد إعادة التشغيل.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>يشفّر كلمات المرور في ملفات الإعداد. يتطلب كل تشغيل كلمة مرور مخزن المفاتيح.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10412,40 +10425,12 @@ before: %2</source>
         <translation>حزمة من إصدار آخر</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>إصدار الحزمة غير معروف</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>حزمة غير مدعومة</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>حزمة غير مقروءة</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>الحزمة غير موجودة</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>قراءة حزمة المنتج</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>اختر حزمة بالإصدار المخطَّط</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>اختر إصدار الحزمة</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>اختر حزمة مدعومة</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>اختر حزمة أخرى</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11489,6 +11474,18 @@ before: %2</source>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>برنامج التشغيل %1، في %2</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>اختيار ملف jar لبرنامج التشغيل</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>أرشيفات Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>تغيير ملف jar لبرنامج التشغيل</translation>
     </message>
 </context>
 <context>

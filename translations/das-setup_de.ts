@@ -7858,6 +7858,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>Melden Sie sich als AdminUser aus user-mgt.xml an: ursprünglich admin mit dem Passwort admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Pack nicht lesbar</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Wählen Sie ein anderes Pack</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Pack nicht unterstützt</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Wählen Sie ein unterstütztes Pack</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Version des Packs nicht bekannt</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Wählen Sie die Version des Packs</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Pack nicht gefunden</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7951,36 +7979,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Ein Name für jeden neuen Knoten, oder einer, der hochzählt.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Knoten schließen sich nur mit Membern derselben Domain zusammen.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Ein Master ist aktiv, die anderen sind im Standby. Verwenden Sie höchstens einen je Analyzer.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>Derselbe Pfad auf jedem Knoten, jeweils auf das eigene Installationsverzeichnis.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>Receiver im HA-Modus setzen ihre Abfragen nach einem Neustart fort.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Verschlüsselt die Passwörter in den Konfigurationsdateien. Jeder Start braucht das Keystore-Passwort.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>von %n Analyzer</numerusform>
-            <numerusform>von %n Analyzern</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8671,18 +8669,6 @@ vorher: %2</translation>
     <message>
         <source>Pass&amp;word</source>
         <translation>Pass&amp;wort</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>Änderung der JAR-Datei des Treibers</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>JAR-Datei des Treibers wählen</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java-Archive (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10132,6 +10118,33 @@ vorher: %2</translation>
         <source>Advanced</source>
         <translation>Erweitert</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>von %n Analyzer</numerusform>
+            <numerusform>von %n Analyzern</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Knoten schließen sich nur mit Membern derselben Domain zusammen.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>Ein Master ist aktiv, die anderen sind im Standby. Verwenden Sie höchstens einen je Analyzer.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>Derselbe Pfad auf jedem Knoten, jeweils auf das eigene Installationsverzeichnis.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>Receiver im HA-Modus setzen ihre Abfragen nach einem Neustart fort.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Verschlüsselt die Passwörter in den Konfigurationsdateien. Jeder Start braucht das Keystore-Passwort.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10144,40 +10157,12 @@ vorher: %2</translation>
         <translation>Pack einer anderen Version</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>Version des Packs nicht bekannt</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Pack nicht unterstützt</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Pack nicht lesbar</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Pack nicht gefunden</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>Das Produkt-Pack wird gelesen</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>Wählen Sie ein Pack der geplanten Version</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Wählen Sie die Version des Packs</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Wählen Sie ein unterstütztes Pack</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Wählen Sie ein anderes Pack</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11153,6 +11138,18 @@ vorher: %2</translation>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>Treiber %1, in %2</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>JAR-Datei des Treibers wählen</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java-Archive (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>Änderung der JAR-Datei des Treibers</translation>
     </message>
 </context>
 <context>

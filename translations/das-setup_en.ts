@@ -134,16 +134,6 @@
     </message>
 </context>
 <context>
-    <name>das::AdvancedRows</name>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>of %n analyzer</numerusform>
-            <numerusform>of %n analyzers</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::AnsibleTarget</name>
     <message numerus="yes">
         <source>%n hosts</source>
@@ -530,6 +520,13 @@
         <translation>
             <numerusform>%n node</numerusform>
             <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>of %n analyzer</numerusform>
+            <numerusform>of %n analyzers</numerusform>
         </translation>
     </message>
 </context>

@@ -7858,6 +7858,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>Inicie sesión como el AdminUser de user-mgt.xml: originalmente admin, con la contraseña admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Distribución ilegible</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Elija otra distribución</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Distribución no compatible</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Elija una distribución compatible</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Versión de la distribución desconocida</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Elija la versión de la distribución</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Distribución no encontrada</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7951,36 +7979,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Un nombre para cada nodo nuevo, o uno con numeración correlativa.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Los nodos solo se unen a miembros de su mismo dominio.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Uno trabaja y el otro toma el relevo. Con más masters que analizadores, Spark no arrancaría.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>La misma ruta en todos los nodos; en cada uno apunta a su propia instalación.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>En modo HA, los receptores reanudan sus consultas tras un reinicio.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del almacén de claves.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>de %n analizador</numerusform>
-            <numerusform>de %n analizadores</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8671,18 +8669,6 @@ antes: %2</translation>
     <message>
         <source>Pass&amp;word</source>
         <translation>Contra&amp;seña</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>cambio del jar del controlador</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>Elegir el jar del controlador</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Archivos Java (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10132,6 +10118,33 @@ antes: %2</translation>
         <source>Advanced</source>
         <translation>Avanzado</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>de %n analizador</numerusform>
+            <numerusform>de %n analizadores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Los nodos solo se unen a miembros de su mismo dominio.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>Uno trabaja y el otro toma el relevo. Con más masters que analizadores, Spark no arrancaría.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>La misma ruta en todos los nodos; en cada uno apunta a su propia instalación.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>En modo HA, los receptores reanudan sus consultas tras un reinicio.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Cifra las contraseñas de los archivos de configuración. Cada inicio requiere la contraseña del almacén de claves.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10144,40 +10157,12 @@ antes: %2</translation>
         <translation>Distribución de otra versión</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>Versión de la distribución desconocida</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Distribución no compatible</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Distribución ilegible</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Distribución no encontrada</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>Leyendo la distribución del producto</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>Elija una distribución de la versión planificada</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Elija la versión de la distribución</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Elija una distribución compatible</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Elija otra distribución</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11153,6 +11138,18 @@ antes: %2</translation>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>controlador %1, en %2</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>Elegir el jar del controlador</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Archivos Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>cambio del jar del controlador</translation>
     </message>
 </context>
 <context>

@@ -7858,6 +7858,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>Connectez-vous avec l’AdminUser de user-mgt.xml : à l’origine admin, avec le mot de passe admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Pack illisible</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Choisissez un autre pack</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Pack non pris en charge</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Choisissez un pack pris en charge</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Version du pack inconnue</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Choisissez la version du pack</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Pack introuvable</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7951,36 +7979,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Un nom pour chaque nouveau nœud, ou un nom à numéroter.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Les nœuds ne rejoignent que des membres du même domaine.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>L’un travaille, l’autre prend le relais. Avec plus de masters que d’analyseurs, Spark ne démarrerait pas.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>Le même chemin sur chaque nœud, pointant vers l’installation de celui-ci.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>En mode HA, les récepteurs reprennent leurs requêtes après un redémarrage.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Chiffre les mots de passe des fichiers de configuration. Chaque démarrage exige le mot de passe du magasin de clés.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>sur %n analyseur</numerusform>
-            <numerusform>sur %n analyseurs</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8671,18 +8669,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Pass&amp;word</source>
         <translation>&amp;Mot de passe</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>modification du jar du pilote</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>Choisir le jar du pilote</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Archives Java (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10132,6 +10118,33 @@ avant&#xa0;: %2</translation>
         <source>Advanced</source>
         <translation>Avancé</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>sur %n analyseur</numerusform>
+            <numerusform>sur %n analyseurs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Les nœuds ne rejoignent que des membres du même domaine.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>L’un travaille, l’autre prend le relais. Avec plus de masters que d’analyseurs, Spark ne démarrerait pas.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>Le même chemin sur chaque nœud, pointant vers l’installation de celui-ci.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>En mode HA, les récepteurs reprennent leurs requêtes après un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Chiffre les mots de passe des fichiers de configuration. Chaque démarrage exige le mot de passe du magasin de clés.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10144,40 +10157,12 @@ avant&#xa0;: %2</translation>
         <translation>Pack d’une autre version</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>Version du pack inconnue</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Pack non pris en charge</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Pack illisible</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Pack introuvable</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>Lecture du pack du produit</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>Choisissez un pack de la version prévue</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Choisissez la version du pack</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Choisissez un pack pris en charge</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Choisissez un autre pack</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11153,6 +11138,18 @@ avant&#xa0;: %2</translation>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>pilote %1, dans %2</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>Choisir le jar du pilote</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Archives Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>modification du jar du pilote</translation>
     </message>
 </context>
 <context>

@@ -7841,6 +7841,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>user-mgt.xml の AdminUser でサインインします。初期値は admin、パスワードは admin です。</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>パックを読み取れません</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>別のパックを選択してください</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>未対応のパック</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>対応しているパックを選択してください</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>パックのバージョンが不明</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>パックのバージョンを選択してください</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>パックがありません</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7933,35 +7961,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>新しいノードごとの名前、または連番になる名前。</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>ノードは同じドメインのメンバーにだけ参加します。</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>1 つが動作し、もう 1 つが引き継ぎます。マスターがアナライザーより多いと Spark は起動しません。</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>全ノードで同じパスで、それぞれ自分のインストールフォルダーを指します。</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA モードのレシーバーは、再起動後にクエリを再開します。</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>構成ファイル内のパスワードを暗号化します。起動のたびにキーストアのパスワードが必要です。</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>/ アナライザー %n 個</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8640,18 +8639,6 @@ before: %2</source>
     <message>
         <source>Pass&amp;word</source>
         <translation>パスワード(&amp;W)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>ドライバー JAR の変更</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>ドライバー JAR の選択</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java アーカイブ (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10065,6 +10052,32 @@ before: %2</source>
         <source>Advanced</source>
         <translation>詳細設定</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>/ アナライザー %n 個</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>ノードは同じドメインのメンバーにだけ参加します。</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>1 つが動作し、もう 1 つが引き継ぎます。マスターがアナライザーより多いと Spark は起動しません。</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>全ノードで同じパスで、それぞれ自分のインストールフォルダーを指します。</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA モードのレシーバーは、再起動後にクエリを再開します。</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>構成ファイル内のパスワードを暗号化します。起動のたびにキーストアのパスワードが必要です。</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10077,40 +10090,12 @@ before: %2</source>
         <translation>別バージョンのパック</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>パックのバージョンが不明</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>未対応のパック</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>パックを読み取れません</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>パックがありません</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>製品パックを読み取り中</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>計画したバージョンのパックを選択してください</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>パックのバージョンを選択してください</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>対応しているパックを選択してください</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>別のパックを選択してください</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11069,6 +11054,18 @@ before: %2</source>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>ドライバー %1 (%2 内)</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>ドライバー JAR の選択</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java アーカイブ (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>ドライバー JAR の変更</translation>
     </message>
 </context>
 <context>

@@ -7858,6 +7858,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>Entre como o AdminUser do user-mgt.xml: originalmente admin, com a senha admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>Pacote ilegível</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>Escolha outro pacote</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>Pacote não compatível</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>Escolha um pacote compatível</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>Versão do pacote desconhecida</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>Escolha a versão do pacote</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>Pacote não encontrado</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7951,36 +7979,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>Um nome para cada novo nó ou um nome com numeração crescente.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>Os nós só se unem a membros do mesmo domínio.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>Um trabalha, o outro assume. Mais masters que analisadores impediriam o Spark de iniciar.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>O mesmo caminho em todos os nós, cada um apontando para seu próprio diretório de instalação.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>No modo HA, os receptores retomam suas consultas após um reinício.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>Criptografa as senhas nos arquivos de configuração. Cada início exige a senha da keystore.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>de %n analisador</numerusform>
-            <numerusform>de %n analisadores</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8671,18 +8669,6 @@ antes: %2</translation>
     <message>
         <source>Pass&amp;word</source>
         <translation>&amp;Senha</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>alteração do jar do driver</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>Escolher o jar do driver</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Arquivos Java (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10132,6 +10118,33 @@ antes: %2</translation>
         <source>Advanced</source>
         <translation>Avançado</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>de %n analisador</numerusform>
+            <numerusform>de %n analisadores</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>Os nós só se unem a membros do mesmo domínio.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>Um trabalha, o outro assume. Mais masters que analisadores impediriam o Spark de iniciar.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>O mesmo caminho em todos os nós, cada um apontando para seu próprio diretório de instalação.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>No modo HA, os receptores retomam suas consultas após um reinício.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>Criptografa as senhas nos arquivos de configuração. Cada início exige a senha da keystore.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10144,40 +10157,12 @@ antes: %2</translation>
         <translation>Pacote de outra versão</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>Versão do pacote desconhecida</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>Pacote não compatível</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>Pacote ilegível</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>Pacote não encontrado</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>Lendo o pacote do produto</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>Escolha um pacote da versão planejada</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>Escolha a versão do pacote</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>Escolha um pacote compatível</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>Escolha outro pacote</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11153,6 +11138,18 @@ antes: %2</translation>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>driver %1, em %2</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>Escolher o jar do driver</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Arquivos Java (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>alteração do jar do driver</translation>
     </message>
 </context>
 <context>

@@ -7858,6 +7858,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>user-mgt.xml හි AdminUser ලෙස පුරනය වන්න: මුලින් admin, මුරපදය admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>ඇසුරුම කියවිය නොහැක</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>වෙනත් ඇසුරුමක් තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>ඇසුරුමට සහාය නැත</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>සහාය දක්වන ඇසුරුමක් තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>ඇසුරුමේ අනුවාදය නොදනී</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>ඇසුරුමේ අනුවාදය තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>ඇසුරුම හමු නොවීය</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7951,36 +7979,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>එක් එක් නව නෝඩයට නමක්, නැතහොත් අංකය වැඩි වන එක් නමක්.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>නෝඩ එක් වන්නේ එකම වසමේ සාමාජිකයන් සමඟ පමණි.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>එකක් ක්‍රියා කරයි, අනෙක ඊට ආදේශ වේ. Analyzer නෝඩවලට වඩා master තිබුණහොත් Spark ආරම්භ නොවේ.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>සෑම නෝඩයකම එකම පෙත; එකිනෙක යොමු වන්නේ තමාගේම ස්ථාපන ෆෝල්ඩරයටය.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA ප්‍රකාරයේ Receiver නැවත ආරම්භයෙන් පසු විමසුම් දිගටම කරගෙන යයි.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>වින්‍යාස ගොනුවල මුරපද සංකේතනය කරයි. සෑම ආරම්භයකටම keystore මුරපදය අවශ්‍යයි.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
-            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8671,18 +8669,6 @@ before: %2</source>
     <message>
         <source>Pass&amp;word</source>
         <translation>මුරපදය(&amp;W)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>ධාවක jar ගොනුව වෙනස් කිරීම</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>ධාවක jar ගොනුව තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java සංරක්ෂිත (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10132,6 +10118,33 @@ before: %2</source>
         <source>Advanced</source>
         <translation>උසස්</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
+            <numerusform>Analyzer නෝඩ %nකින්</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>නෝඩ එක් වන්නේ එකම වසමේ සාමාජිකයන් සමඟ පමණි.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>එකක් ක්‍රියා කරයි, අනෙක ඊට ආදේශ වේ. Analyzer නෝඩවලට වඩා master තිබුණහොත් Spark ආරම්භ නොවේ.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>සෑම නෝඩයකම එකම පෙත; එකිනෙක යොමු වන්නේ තමාගේම ස්ථාපන ෆෝල්ඩරයටය.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA ප්‍රකාරයේ Receiver නැවත ආරම්භයෙන් පසු විමසුම් දිගටම කරගෙන යයි.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>වින්‍යාස ගොනුවල මුරපද සංකේතනය කරයි. සෑම ආරම්භයකටම keystore මුරපදය අවශ්‍යයි.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10144,40 +10157,12 @@ before: %2</source>
         <translation>වෙනත් අනුවාදයක ඇසුරුමකි</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>ඇසුරුමේ අනුවාදය නොදනී</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>ඇසුරුමට සහාය නැත</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>ඇසුරුම කියවිය නොහැක</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>ඇසුරුම හමු නොවීය</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>නිෂ්පාදන ඇසුරුම කියවමින්</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>සැලසුම් කළ අනුවාදයේ ඇසුරුමක් තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>ඇසුරුමේ අනුවාදය තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>සහාය දක්වන ඇසුරුමක් තෝරන්න</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>වෙනත් ඇසුරුමක් තෝරන්න</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11153,6 +11138,18 @@ before: %2</source>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>ධාවකය %1, %2 හි</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>ධාවක jar ගොනුව තෝරන්න</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java සංරක්ෂිත (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>ධාවක jar ගොනුව වෙනස් කිරීම</translation>
     </message>
 </context>
 <context>

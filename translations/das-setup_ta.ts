@@ -7858,6 +7858,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>user-mgt.xml இன் AdminUser ஆக உள்நுழையவும்: தொடக்கத்தில் admin, கடவுச்சொல் admin.</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>தொகுப்பைப் படிக்க முடியவில்லை</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>வேறு தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>ஆதரிக்கப்படாத தொகுப்பு</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>ஆதரவுள்ள தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>தொகுப்பின் பதிப்பு தெரியவில்லை</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>தொகுப்பின் பதிப்பைத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>தொகுப்பு காணப்படவில்லை</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7951,36 +7979,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>ஒவ்வொரு புதிய கணுவுக்கும் ஒரு பெயர், அல்லது எண் ஏறிச்செல்லும் ஒரு பெயர்.</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>கணுக்கள் ஒரே டொமைனின் உறுப்பினர்களுடன் மட்டுமே சேரும்.</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>ஒன்று வேலை செய்யும், மற்றது பொறுப்பேற்கும். அனலைசர்களைவிட master-கள் அதிகமானால் Spark தொடங்காது.</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>ஒவ்வொரு கணுவிலும் ஒரே பாதை; ஒவ்வொன்றும் தன் சொந்த நிறுவல் கோப்புறையைச் சுட்டும்.</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA பயன்முறை ரிசீவர்கள் மறுதொடக்கத்திற்குப் பின் வினவல்களைத் தொடரும்.</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>அமைவுக் கோப்புகளில் கடவுச்சொற்களை மறையாக்கும். ஒவ்வொரு தொடக்கத்திற்கும் கீஸ்டோர் கடவுச்சொல் தேவை.</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>மொத்தம் %n அனலைசர்</numerusform>
-            <numerusform>மொத்தம் %n அனலைசர்கள்</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8671,18 +8669,6 @@ before: %2</source>
     <message>
         <source>Pass&amp;word</source>
         <translation>கடவுச்சொல்(&amp;W)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>இயக்கி jar மாற்றம்</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>இயக்கி jar-ஐத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java காப்பகங்கள் (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10132,6 +10118,33 @@ before: %2</source>
         <source>Advanced</source>
         <translation>மேம்பட்டவை</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>மொத்தம் %n அனலைசர்</numerusform>
+            <numerusform>மொத்தம் %n அனலைசர்கள்</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>கணுக்கள் ஒரே டொமைனின் உறுப்பினர்களுடன் மட்டுமே சேரும்.</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>ஒன்று வேலை செய்யும், மற்றது பொறுப்பேற்கும். அனலைசர்களைவிட master-கள் அதிகமானால் Spark தொடங்காது.</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>ஒவ்வொரு கணுவிலும் ஒரே பாதை; ஒவ்வொன்றும் தன் சொந்த நிறுவல் கோப்புறையைச் சுட்டும்.</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA பயன்முறை ரிசீவர்கள் மறுதொடக்கத்திற்குப் பின் வினவல்களைத் தொடரும்.</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>அமைவுக் கோப்புகளில் கடவுச்சொற்களை மறையாக்கும். ஒவ்வொரு தொடக்கத்திற்கும் கீஸ்டோர் கடவுச்சொல் தேவை.</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10144,40 +10157,12 @@ before: %2</source>
         <translation>வேறு பதிப்பின் தொகுப்பு</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>தொகுப்பின் பதிப்பு தெரியவில்லை</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>ஆதரிக்கப்படாத தொகுப்பு</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>தொகுப்பைப் படிக்க முடியவில்லை</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>தொகுப்பு காணப்படவில்லை</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>தயாரிப்புத் தொகுப்பு படிக்கப்படுகிறது</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>திட்டமிட்ட பதிப்பின் தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>தொகுப்பின் பதிப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>ஆதரவுள்ள தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>வேறு தொகுப்பைத் தேர்ந்தெடுக்கவும்</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11153,6 +11138,18 @@ before: %2</source>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>இயக்கி %1, %2-இல்</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>இயக்கி jar-ஐத் தேர்ந்தெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java காப்பகங்கள் (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>இயக்கி jar மாற்றம்</translation>
     </message>
 </context>
 <context>

@@ -7841,6 +7841,34 @@
         <source>Sign in as the AdminUser of user-mgt.xml: originally admin, with the password admin.</source>
         <translation>请以 user-mgt.xml 中的 AdminUser 登录：初始为 admin，密码为 admin。</translation>
     </message>
+    <message>
+        <source>Cannot read the pack</source>
+        <translation>安装包无法读取</translation>
+    </message>
+    <message>
+        <source>Choose another pack</source>
+        <translation>请选择其他安装包</translation>
+    </message>
+    <message>
+        <source>Pack not supported</source>
+        <translation>安装包不受支持</translation>
+    </message>
+    <message>
+        <source>Choose a supported pack</source>
+        <translation>请选择受支持的安装包</translation>
+    </message>
+    <message>
+        <source>Unknown pack version</source>
+        <translation>安装包版本未知</translation>
+    </message>
+    <message>
+        <source>Choose the version of the pack</source>
+        <translation>请选择安装包的版本</translation>
+    </message>
+    <message>
+        <source>Pack not found</source>
+        <translation>未找到安装包</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7933,35 +7961,6 @@
     <message>
         <source>Enter one name per new node, or one that counts up.</source>
         <translation>为每个新节点各写一个名称，或使用一个递增编号的名称。</translation>
-    </message>
-</context>
-<context>
-    <name>das::AdvancedRows</name>
-    <message>
-        <source>Nodes with the same domain form one cluster.</source>
-        <translation>节点只与同一域的成员组成集群。</translation>
-    </message>
-    <message>
-        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
-        <translation>一个工作，另一个负责接管。master 多于分析器时，Spark 无法启动。</translation>
-    </message>
-    <message>
-        <source>On every node, this link leads to the installation folder.</source>
-        <translation>在每个节点上路径相同，各自指向自己的安装目录。</translation>
-    </message>
-    <message>
-        <source>Receivers in HA mode resume their queries after a restart.</source>
-        <translation>HA 模式下的接收器在重启后继续其查询。</translation>
-    </message>
-    <message>
-        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
-        <translation>加密配置文件中的密码。每次启动都需要密钥库密码。</translation>
-    </message>
-    <message numerus="yes">
-        <source>of %n analyzers</source>
-        <translation>
-            <numerusform>共 %n 个分析器</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8640,18 +8639,6 @@ before: %2</source>
     <message>
         <source>Pass&amp;word</source>
         <translation>密码(&amp;W)</translation>
-    </message>
-    <message>
-        <source>change of the JDBC driver</source>
-        <translation>更改驱动程序 jar</translation>
-    </message>
-    <message>
-        <source>Choose the JDBC driver</source>
-        <translation>选择驱动程序 jar</translation>
-    </message>
-    <message>
-        <source>Java archives (*.jar)</source>
-        <translation>Java 归档 (*.jar)</translation>
     </message>
     <message numerus="yes">
         <source>Create %n databases on %1?</source>
@@ -10065,6 +10052,32 @@ before: %2</source>
         <source>Advanced</source>
         <translation>高级</translation>
     </message>
+    <message numerus="yes">
+        <source>of %n analyzers</source>
+        <translation>
+            <numerusform>共 %n 个分析器</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nodes with the same domain form one cluster.</source>
+        <translation>节点只与同一域的成员组成集群。</translation>
+    </message>
+    <message>
+        <source>One master is active, the others are on standby. Use at most one per analyzer.</source>
+        <translation>一个工作，另一个负责接管。master 多于分析器时，Spark 无法启动。</translation>
+    </message>
+    <message>
+        <source>On every node, this link leads to the installation folder.</source>
+        <translation>在每个节点上路径相同，各自指向自己的安装目录。</translation>
+    </message>
+    <message>
+        <source>Receivers in HA mode resume their queries after a restart.</source>
+        <translation>HA 模式下的接收器在重启后继续其查询。</translation>
+    </message>
+    <message>
+        <source>Encrypts the passwords in configuration files. Each start requires the keystore password.</source>
+        <translation>加密配置文件中的密码。每次启动都需要密钥库密码。</translation>
+    </message>
 </context>
 <context>
     <name>das::PackChoice</name>
@@ -10077,40 +10090,12 @@ before: %2</source>
         <translation>安装包版本不同</translation>
     </message>
     <message>
-        <source>Unknown pack version</source>
-        <translation>安装包版本未知</translation>
-    </message>
-    <message>
-        <source>Pack not supported</source>
-        <translation>安装包不受支持</translation>
-    </message>
-    <message>
-        <source>Cannot read the pack</source>
-        <translation>安装包无法读取</translation>
-    </message>
-    <message>
-        <source>Pack not found</source>
-        <translation>未找到安装包</translation>
-    </message>
-    <message>
         <source>Reading the product pack</source>
         <translation>正在读取产品安装包</translation>
     </message>
     <message>
         <source>Choose a pack of the planned version</source>
         <translation>请选择计划版本的安装包</translation>
-    </message>
-    <message>
-        <source>Choose the version of the pack</source>
-        <translation>请选择安装包的版本</translation>
-    </message>
-    <message>
-        <source>Choose a supported pack</source>
-        <translation>请选择受支持的安装包</translation>
-    </message>
-    <message>
-        <source>Choose another pack</source>
-        <translation>请选择其他安装包</translation>
     </message>
     <message>
         <source>The product pack as downloaded, in the version that runs on the nodes.</source>
@@ -11069,6 +11054,18 @@ before: %2</source>
     <message>
         <source>JDBC driver %1, in %2</source>
         <translation>驱动程序 %1，位于 %2</translation>
+    </message>
+    <message>
+        <source>Choose the JDBC driver</source>
+        <translation>选择驱动程序 jar</translation>
+    </message>
+    <message>
+        <source>Java archives (*.jar)</source>
+        <translation>Java 归档 (*.jar)</translation>
+    </message>
+    <message>
+        <source>change of the JDBC driver</source>
+        <translation>更改驱动程序 jar</translation>
     </message>
 </context>
 <context>

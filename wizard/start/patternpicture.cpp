@@ -34,47 +34,34 @@ QList<Box> boxesOf(Pattern pattern)
     return {{0, 0, {}}, {1, 0, {}}, {1, 1, {}}, {2, 0, {}}};
 }
 
-struct Sizes {
-    explicit Sizes(const QWidget *widget)
-    {
-        const Grid grid(widget);
-        box = QSize(grid.g(2.15), grid.g(1.1));
-        pitch = QSize(grid.g(2.74), grid.g(1.52));
-        stripe = grid.g(0.3);
-        top = grid.g(0.4);
-        height = grid.g(4.6) + top;
-        radius = grid.g(1.0 / 6);
-    }
+// In G.
+constexpr qreal kBoxWidth = 2.15;
+constexpr qreal kColumnPitch = 2.74;
+constexpr qreal kTopGap = 0.4;
+constexpr qreal kBoxRadius = 1.0 / 6;
 
-    QRectF rectOf(const Box &of) const
-    {
-        const QPointF corner(of.column * pitch.width() + 0.5, top + of.row * pitch.height() + 0.5);
-        return {corner, QSizeF(box)};
-    }
-
-    QSize box;
-    QSize pitch;
-    int stripe = 0;
-    int top = 0;
-    int height = 0;
-    qreal radius = 0;
-};
+QRectF rectOf(const Box &box, const Grid &grid)
+{
+    const QPointF corner(box.column * grid.g(kColumnPitch) + 0.5,
+                         grid.g(kTopGap) + box.row * grid.g(1.52) + 0.5);
+    return {corner, QSizeF(grid.g(kBoxWidth), grid.g(1.1))};
+}
 
 /// The stripe of a node with several roles has one band for each of them.
-void paintStripe(QPainter &painter, const QRectF &box, const Sizes &sizes, Roles roles,
+void paintStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles roles,
                  const QPalette &palette)
 {
     const QList<Role> bands = rolesOf(roles);
     if (bands.isEmpty())
         return;
     QPainterPath outline;
-    outline.addRoundedRect(box, sizes.radius, sizes.radius);
+    outline.addRoundedRect(box, grid.g(kBoxRadius), grid.g(kBoxRadius));
     painter.save();
     painter.setClipPath(outline);
     const qreal height = box.height() / static_cast<qreal>(bands.size());
     for (qsizetype i = 0; i < bands.size(); ++i)
         painter.fillRect(
-            QRectF(box.left(), box.top() + static_cast<qreal>(i) * height, sizes.stripe, height),
+            QRectF(box.left(), box.top() + static_cast<qreal>(i) * height, grid.g(0.3), height),
             roleColour(bands[i], palette));
     painter.restore();
 }
@@ -90,15 +77,15 @@ PatternPicture::PatternPicture(Pattern pattern, QWidget *parent)
 
 QSize PatternPicture::sizeHint() const
 {
-    const Sizes sizes(this);
-    return {3 * sizes.pitch.width() + sizes.box.width() + 1, sizes.height};
+    const Grid grid(this);
+    return {3 * grid.g(kColumnPitch) + grid.g(kBoxWidth) + 1, grid.g(4.6) + grid.g(kTopGap)};
 }
 
 void PatternPicture::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const Sizes sizes(this);
+    const Grid grid(this);
     const QList<Box> boxes = boxesOf(m_pattern);
     const QColor line = mix(palette().color(QPalette::Active, QPalette::Base),
                             palette().color(QPalette::Active, QPalette::Text), 0.27);
@@ -107,24 +94,25 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     qreal first = width();
     qreal last = 0;
     for (const Box &box : boxes) {
-        const qreal x = qRound(sizes.rectOf(box).center().x()) + 0.5;
-        painter.drawLine(QPointF(x, sizes.rectOf(box).bottom()), QPointF(x, bus));
+        const qreal x = qRound(rectOf(box, grid).center().x()) + 0.5;
+        painter.drawLine(QPointF(x, rectOf(box, grid).bottom()), QPointF(x, bus));
         first = std::min(first, x);
         last = std::max(last, x);
     }
     painter.drawLine(QPointF(first, bus), QPointF(last, bus));
+    const qreal radius = grid.g(kBoxRadius);
     QPen edge(boxEdge(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
     for (const Box &box : boxes) {
-        const QRectF rect = sizes.rectOf(box);
+        const QRectF rect = rectOf(box, grid);
         painter.setPen(Qt::NoPen);
         painter.setBrush(palette().color(QPalette::Active, QPalette::Base));
-        painter.drawRoundedRect(rect, sizes.radius, sizes.radius);
-        paintStripe(painter, rect, sizes, box.roles, palette());
+        painter.drawRoundedRect(rect, radius, radius);
+        paintStripe(painter, rect, grid, box.roles, palette());
         painter.setPen(edge);
         painter.setBrush(Qt::NoBrush);
-        painter.drawRoundedRect(rect, sizes.radius, sizes.radius);
+        painter.drawRoundedRect(rect, radius, radius);
     }
 }
 

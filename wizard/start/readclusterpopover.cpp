@@ -100,12 +100,6 @@ void ReadClusterPopover::addHomes(const QStringList &homes)
     stop();
 }
 
-void ReadClusterPopover::accept()
-{
-    if (m_read->isEnabled())
-        startReading();
-}
-
 void ReadClusterPopover::dragEnterEvent(QDragEnterEvent *event)
 {
     if (!draggedFolders(*event->mimeData()).isEmpty())
@@ -158,7 +152,7 @@ QLayout *ReadClusterPopover::buildFooter()
     QPushButton *cancel = newButton(tr("Cancel"), u"readCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &ReadClusterPopover::closeAndReturnFocus);
     m_read = newButton({}, u"readHomesButton"_s);
-    connect(m_read, &QPushButton::clicked, this, &ReadClusterPopover::startReading);
+    connect(m_read, &QPushButton::clicked, this, &ReadClusterPopover::accept);
     m_skip = newButton(tr("&Skip"), u"readSkipButton"_s);
     connect(m_skip, &QPushButton::clicked, this, [this] {
         m_remote.decline();
@@ -179,8 +173,10 @@ QStringList ReadClusterPopover::addresses() const
     return m_address->text().simplified().split(u' ', Qt::SkipEmptyParts);
 }
 
-void ReadClusterPopover::startReading()
+void ReadClusterPopover::accept()
 {
+    if (!m_read->isEnabled())
+        return;
     if (m_remote.question() == RemoteImport::Question::SudoPassword)
         m_remote.setSudoPassword(m_password->text());
     continueWith(m_remote.question() == RemoteImport::Question::None ? RemoteImport(addresses())

@@ -47,7 +47,6 @@ private:
     QLayout *buildAddress();
     QLayout *buildFooter();
     QStringList addresses() const;
-    void startReading();
     void continueWith(const RemoteImport &remote);
     void showQuestion();
     void endReading();

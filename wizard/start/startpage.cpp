@@ -32,23 +32,6 @@ namespace das {
 
 namespace {
 
-struct PatternText {
-    Pattern pattern;
-    const char *title;
-    const char *explanation;
-};
-constexpr std::array kPatterns{
-    PatternText{
-        Pattern::FullyDistributed, QT_TRANSLATE_NOOP("das::StartPage", "&Fully distributed"),
-        QT_TRANSLATE_NOOP("das::StartPage",
-                          "Separate nodes for receiving, analysis, indexing and dashboards.")},
-    PatternText{Pattern::MinimumHa,
-                QT_TRANSLATE_NOOP("das::StartPage", "&Minimum high availability"),
-                QT_TRANSLATE_NOOP("das::StartPage",
-                                  "Two identical nodes. If one fails, the other takes over.")},
-    PatternText{Pattern::Custom, QT_TRANSLATE_NOOP("das::StartPage", "&Custom"),
-                QT_TRANSLATE_NOOP("das::StartPage", "Any number of nodes with any mix of roles.")}};
-
 /// The one file that is dragged, unless it is a plan, which the window opens.
 QString draggedZip(const QMimeData &data)
 {
@@ -122,12 +105,11 @@ void StartPage::load(const ClusterPlan &plan)
     if (m_recentList == nullptr && m_pack != nullptr)
         loadRecentPlans(); // whose products are in the profiles
     const ProductProfile *profile = session().isCheckDue() ? nullptr : session().profile();
-    for (qsizetype i = 0; i < m_cards.size(); ++i) {
-        const Pattern pattern = kPatterns[std::size_t(i)].pattern;
-        m_cards[i]->setChosen(pattern == plan.pattern);
+    for (const auto &[pattern, card] : m_cards.asKeyValueRange()) {
+        card->setChosen(pattern == plan.pattern);
         const bool isThere = profile == nullptr || profile->patterns.contains(pattern);
-        m_cards[i]->setEnabled(pattern == plan.pattern || isThere);
-        m_cards[i]->setToolTip(
+        card->setEnabled(pattern == plan.pattern || isThere);
+        card->setToolTip(
             isThere ? QString()
                     : tr("%1 does not support this deployment pattern.").arg(profile->title));
     }
@@ -211,16 +193,19 @@ void StartPage::addRest()
 
 void StartPage::addCards()
 {
-    for (const PatternText &text : kPatterns) {
-        auto *card = new ChoiceCard(tr(text.title), tr(text.explanation),
-                                    patternName(text.pattern) + u"Radio"_s,
-                                    new PatternPicture(text.pattern));
+    const auto add = [this](Pattern pattern, const QString &title, const QString &explanation) {
+        auto *card = new ChoiceCard(title, explanation, patternName(pattern) + u"Radio"_s,
+                                    new PatternPicture(pattern));
         card->setMinimumHeight(Grid(this).g(12.65));
-        connect(card, &ChoiceCard::chosen, this,
-                [this, pattern = text.pattern] { choosePattern(pattern); });
-        m_cards.append(card);
-    }
-    body()->addLayout(ChoiceCard::rowOf(m_cards));
+        connect(card, &ChoiceCard::chosen, this, [this, pattern] { choosePattern(pattern); });
+        m_cards.insert(pattern, card);
+    };
+    add(Pattern::FullyDistributed, tr("&Fully distributed"),
+        tr("Separate nodes for receiving, analysis, indexing and dashboards."));
+    add(Pattern::MinimumHa, tr("&Minimum high availability"),
+        tr("Two identical nodes. If one fails, the other takes over."));
+    add(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
+    body()->addLayout(ChoiceCard::rowOf(m_cards.values()));
 }
 
 void StartPage::addReading()
@@ -244,7 +229,6 @@ void StartPage::addReading()
 
 void StartPage::addRecentPlans()
 {
-    const Grid grid(this);
     QPushButton *open = newButton(tr("&Open plan..."), u"openPlanButton"_s, u"folder"_s);
     connect(open, &QPushButton::clicked, this, [this] { emit openPlanRequested({}); });
     m_readButton =

@@ -3,7 +3,7 @@
 #include "import/importhomes.h"
 #include "page/planpage.h"
 
-#include <QList>
+#include <QMap>
 
 #include <optional>
 
@@ -56,7 +56,7 @@ private:
 
     PackChoice *m_pack = nullptr;
     ProductChoice *m_product = nullptr;
-    QList<ChoiceCard *> m_cards; ///< in the order of Pattern
+    QMap<Pattern, ChoiceCard *> m_cards;
     QCheckBox *m_sample = nullptr;
     QPushButton *m_readButton = nullptr;
     ReadClusterPopover *m_reader = nullptr;   ///< made when it is first asked for
