@@ -84,14 +84,7 @@ void PlanPage::focusStart()
 
 QList<QWidget *> PlanPage::tabStops() const
 {
-    QList<QWidget *> stops;
-    for (QWidget *widget = nextInFocusChain(); widget != this;
-         widget = widget->nextInFocusChain()) {
-        const bool isStop = (widget->focusPolicy() & Qt::TabFocus) == Qt::TabFocus;
-        if (isStop && isAncestorOf(widget))
-            stops.append(widget);
-    }
-    return stops;
+    return tabStopsIn(*this);
 }
 
 void PlanPage::reload()

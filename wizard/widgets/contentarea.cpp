@@ -1,6 +1,6 @@
 #include "widgets/contentarea.h"
 
-#include "look/grid.h"
+#include "widgets/controls.h"
 
 #include <QResizeEvent>
 
@@ -10,12 +10,9 @@ namespace das {
 
 ContentArea::ContentArea(QWidget *content, QWidget *parent) : QScrollArea(parent)
 {
-    setFrameShape(NoFrame);
+    makeBare(*this);
     setWidgetResizable(true);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
-    setFocusPolicy(Qt::NoFocus);
-    viewport()->setAutoFillBackground(false);
     setContent(content);
 }
 

@@ -10,6 +10,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QRegularExpression>
+#include <QScrollArea>
 #include <QTabBar>
 #include <QToolButton>
 
@@ -114,6 +115,38 @@ QLabel *newHeading(const QString &text, qreal scale)
     heading->setTextFormat(Qt::PlainText);
     heading->setFont(scaled(QApplication::font(), scale, QFont::DemiBold));
     return heading;
+}
+
+void makeBare(QScrollArea &area)
+{
+    area.setFrameShape(QFrame::NoFrame);
+    area.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area.setFocusPolicy(Qt::NoFocus);
+    area.viewport()->setAutoFillBackground(false); // it would paint Window over the page
+}
+
+void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, const QColor &fill,
+               bool isHighlighted)
+{
+    const QColor accent = widget.palette().color(QPalette::Active, QPalette::Highlight);
+    const QPen edge = isHighlighted ? QPen(accent, 2) : QPen(hairline(widget.palette()), 1);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(edge);
+    painter.setBrush(fill);
+    const qreal radius = Grid(&widget).g(1.0 / 5);
+    const qreal inset = edge.widthF() / 2;
+    painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
+}
+
+QList<QWidget *> tabStopsIn(const QWidget &inside)
+{
+    QList<QWidget *> stops;
+    for (QWidget *widget = inside.nextInFocusChain(); widget != &inside;
+         widget = widget->nextInFocusChain()) {
+        if ((widget->focusPolicy() & Qt::TabFocus) == Qt::TabFocus && inside.isAncestorOf(widget))
+            stops.append(widget);
+    }
+    return stops;
 }
 
 void followItemViewPalette(QAbstractItemView &view)

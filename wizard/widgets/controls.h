@@ -8,7 +8,9 @@
 class QAbstractButton;
 class QAbstractItemView;
 class QLabel;
+class QPainter;
 class QPushButton;
+class QScrollArea;
 class QTabBar;
 class QToolButton;
 
@@ -44,6 +46,16 @@ Layout *newLayout(QWidget *parent = nullptr, qreal spacing = 1.0 / 2)
     layout->setSpacing(Grid(QApplication::font()).g(spacing));
     return layout;
 }
+
+/// Makes a scroll area that is not seen: no frame, background or focus, and never a bar below.
+void makeBare(QScrollArea &area);
+
+/// Paints a card in `rect` of `widget`: round corners, and a hairline or 2 px in the accent colour.
+void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, const QColor &fill,
+               bool isHighlighted = false);
+
+/// The widgets within `inside` that take the focus by Tab, in order; hidden ones, too.
+QList<QWidget *> tabStopsIn(const QWidget &inside);
 
 /// Gives the view itemViewPalette(), now and whenever the desktop's colours change.
 void followItemViewPalette(QAbstractItemView &view);

@@ -22,17 +22,13 @@ constexpr qreal kWidestForm = 64; ///< in G
 
 Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_session(session)
 {
-    setFrameShape(QFrame::NoFrame);
+    makeBare(*this);
     setWidgetResizable(true);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setFocusPolicy(Qt::NoFocus);
     auto *content = new QWidget;
     m_rowsLayout = newLayout<QVBoxLayout>(content, 2.0 / 5);
     m_rowsLayout->addStretch();
     content->setMaximumWidth(Grid(this).g(kWidestForm));
     setWidget(content);
-    // A scroll area paints Window over the page.
-    viewport()->setAutoFillBackground(false);
     content->setAutoFillBackground(false);
     m_delay.setSingleShot(true);
     m_delay.setInterval(300ms);

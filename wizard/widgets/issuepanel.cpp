@@ -98,14 +98,8 @@ void IssuePanel::paintEvent(QPaintEvent * /*event*/)
     const QColor tint = m_severity == Severity::Hint
                             ? palette().color(QPalette::Active, QPalette::Base)
                             : semanticTint(semanticOf(m_severity), palette());
-    if (m_shape == Shape::Alone) {
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(hairline(palette()));
-        painter.setBrush(tint);
-        const qreal radius = Grid(this).g(1.0 / 5);
-        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
-        return;
-    }
+    if (m_shape == Shape::Alone)
+        return paintCard(painter, *this, rect(), tint);
     painter.fillRect(rect(), tint);
     if (m_shape == Shape::Row)
         painter.fillRect(0, 0, width(), 1, hairline(palette()));

@@ -1,6 +1,5 @@
 #include "widgets/issuestrip.h"
 
-#include "look/colours.h"
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
 #include "widgets/issuepanel.h"
@@ -46,11 +45,8 @@ IssueStrip::IssueStrip(PlanSession &session, QStringList prefixes, QWidget *pare
     QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    m_scroll->setFrameShape(QFrame::NoFrame);
+    makeBare(*m_scroll);
     m_scroll->setWidgetResizable(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
-    m_scroll->viewport()->setAutoFillBackground(false);
     connect(&session, &PlanSession::planChanged, this, &IssueStrip::rebuild);
     connect(&session, &PlanSession::issuesChanged, this, &IssueStrip::rebuild);
     rebuild();
@@ -155,11 +151,7 @@ void IssueStrip::arrange()
 void IssueStrip::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hairline(palette()));
-    painter.setBrush(palette().color(QPalette::Active, QPalette::Base));
-    const qreal radius = Grid(this).g(1.0 / 5);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+    paintCard(painter, *this, rect(), palette().color(QPalette::Active, QPalette::Base));
 }
 
 /// The row that has the focus, or holds what has it; -1: none.

@@ -11,11 +11,8 @@ PageBody::PageBody()
 {
     auto *content = new QWidget;
     m_rows = newLayout<QVBoxLayout>(content);
-    setFrameShape(NoFrame);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setFocusPolicy(Qt::NoFocus);
+    makeBare(*this);
     setWidget(content);
-    viewport()->setAutoFillBackground(false);
     content->setAutoFillBackground(false);
     connect(qApp, &QApplication::focusChanged, this, [this](QWidget * /*old*/, QWidget *now) {
         if (now != nullptr && widget()->isAncestorOf(now))

@@ -1,7 +1,7 @@
 #include "widgets/panel.h"
 
 #include "look/colours.h"
-#include "look/grid.h"
+#include "widgets/controls.h"
 
 #include <QEvent>
 #include <QPainter>
@@ -24,16 +24,12 @@ void Panel::setHighlighted(bool on)
 
 void Panel::paintEvent(QPaintEvent * /*event*/)
 {
+    const bool isWindow =
+        m_surface == Surface::Window || (m_surface == Surface::Choice && isDark(palette()));
+    const QColor fill =
+        palette().color(QPalette::Active, isWindow ? QPalette::Window : QPalette::Base);
     QPainter painter(this);
-    painter.setRenderHint(QPainter::Antialiasing);
-    const qreal width = m_isHighlighted ? 2 : 1;
-    const QColor edge = m_isHighlighted ? palette().color(QPalette::Active, QPalette::Highlight)
-                                        : hairline(palette());
-    painter.setPen(QPen(edge, width));
-    painter.setBrush(palette().color(QPalette::Active, surfaceRole()));
-    const qreal radius = Grid(this).g(1.0 / 5);
-    const qreal inset = width / 2;
-    painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), radius, radius);
+    paintCard(painter, *this, rect(), fill, m_isHighlighted);
 }
 
 void Panel::changeEvent(QEvent *event)
@@ -41,13 +37,6 @@ void Panel::changeEvent(QEvent *event)
     QFrame::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         applyGrid();
-}
-
-QPalette::ColorRole Panel::surfaceRole() const
-{
-    const bool isWindow =
-        m_surface == Surface::Window || (m_surface == Surface::Choice && isDark(palette()));
-    return isWindow ? QPalette::Window : QPalette::Base;
 }
 
 void Panel::applyGrid()

@@ -25,7 +25,6 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QPalette::ColorRole surfaceRole() const;
     void applyGrid();
 
     Surface m_surface;

@@ -16,14 +16,10 @@ constexpr int kShadowRings = 9;
 
 QList<QWidget *> tabStops(const QWidget *inside)
 {
-    QList<QWidget *> stops;
-    for (QWidget *widget = inside->nextInFocusChain(); widget != inside;
-         widget = widget->nextInFocusChain()) {
-        const bool isStop = (widget->focusPolicy() & Qt::TabFocus) == Qt::TabFocus;
-        if (isStop && inside->isAncestorOf(widget) && widget->isVisibleTo(inside) &&
-            widget->isEnabled() && widget->focusProxy() == nullptr)
-            stops.append(widget);
-    }
+    QList<QWidget *> stops = tabStopsIn(*inside);
+    stops.removeIf([inside](const QWidget *stop) {
+        return !stop->isVisibleTo(inside) || !stop->isEnabled() || stop->focusProxy() != nullptr;
+    });
     return stops;
 }
 
@@ -125,10 +121,8 @@ void Popover::paintEvent(QPaintEvent * /*event*/)
     for (int ring = 0; ring < kShadowRings; ++ring)
         painter.drawRoundedRect(rect().adjusted(ring, ring, -ring, -ring),
                                 radius + kShadowRings - ring, radius + kShadowRings - ring);
-    painter.setPen(hairline(palette()));
-    painter.setBrush(palette().color(QPalette::Active, QPalette::Window));
-    painter.drawRoundedRect(QRectF(m_content->geometry()).adjusted(0.5, 0.5, -0.5, -0.5), radius,
-                            radius);
+    paintCard(painter, *this, m_content->geometry(),
+              palette().color(QPalette::Active, QPalette::Window));
 }
 
 } // namespace das

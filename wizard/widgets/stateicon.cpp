@@ -55,6 +55,21 @@ private:
     int m_angle = 0;
 };
 
+/// "running" turns around its middle, of which `widget` is updated.
+void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *widget,
+                 QIcon::Mode mode)
+{
+    painter.save();
+    if (name == "running"_L1) {
+        painter.setRenderHint(QPainter::SmoothPixmapTransform);
+        painter.translate(QRectF(rect).center());
+        painter.rotate(turningAngle(widget));
+        rect.moveTopLeft({-rect.width() / 2, -rect.height() / 2});
+    }
+    icon(name).paint(&painter, rect, Qt::AlignCenter, mode);
+    painter.restore();
+}
+
 } // namespace
 
 int turningAngle(QWidget *widget)
@@ -66,17 +81,7 @@ int turningAngle(QWidget *widget)
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
                     const QAbstractItemView &view)
 {
-    if (iconName != "running"_L1) {
-        icon(iconName).paint(&painter, rect);
-        return;
-    }
-    painter.save();
-    painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    painter.translate(QRectF(rect).center());
-    painter.rotate(turningAngle(view.viewport()));
-    icon(iconName).paint(&painter,
-                         QRect(QPoint(-rect.width() / 2, -rect.height() / 2), rect.size()));
-    painter.restore();
+    paintTurned(painter, rect, iconName, view.viewport(), QIcon::Normal);
 }
 
 StateIcon::StateIcon(QString name, QWidget *parent) : QWidget(parent), m_name(std::move(name))
@@ -108,7 +113,8 @@ void StateIcon::setBesideText(bool on)
 QSize StateIcon::sizeHint() const
 {
     const int size = m_size > 0 ? m_size : style()->pixelMetric(QStyle::PM_SmallIconSize);
-    return {size, size + topGap()};
+    const int topGap = m_isBesideText ? std::max(0, (Grid(this).g() - size + 1) / 2) : 0;
+    return {size, size + topGap};
 }
 
 void StateIcon::paintEvent(QPaintEvent * /*event*/)
@@ -116,22 +122,10 @@ void StateIcon::paintEvent(QPaintEvent * /*event*/)
     if (m_name.isEmpty())
         return;
     QPainter painter(this);
-    const int side = sizeHint().width();
-    QRect target(0, topGap(), side, side);
-    if (m_name == "running"_L1) {
-        painter.setRenderHint(QPainter::SmoothPixmapTransform);
-        painter.translate(QRectF(target).center());
-        painter.rotate(turningAngle(this));
-        target.moveTopLeft({-side / 2, -side / 2});
-    }
-    icon(m_name).paint(&painter, target, Qt::AlignCenter,
-                       isEnabled() ? QIcon::Normal : QIcon::Disabled);
-}
-
-int StateIcon::topGap() const
-{
-    const int size = m_size > 0 ? m_size : style()->pixelMetric(QStyle::PM_SmallIconSize);
-    return m_isBesideText ? std::max(0, (Grid(this).g() - size + 1) / 2) : 0;
+    const QSize size = sizeHint();
+    const int side = size.width();
+    paintTurned(painter, {0, size.height() - side, side, side}, m_name, this,
+                isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }
 
 } // namespace das

@@ -28,8 +28,6 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    int topGap() const;
-
     QString m_name;
     int m_size = 0;
     bool m_isBesideText = true;
