@@ -5,7 +5,6 @@
 #include "look/grid.h"
 
 #include <QApplication>
-#include <QEvent>
 #include <QPainter>
 #include <QTextLayout>
 
@@ -16,8 +15,7 @@ namespace das {
 ElidedLabel::ElidedLabel(int lines, Ink ink, QFont::Weight weight, QWidget *parent)
     : QWidget(parent),
       m_lines(lines),
-      m_ink(ink),
-      m_weight(weight)
+      m_ink(ink)
 {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setFont(scaled(QApplication::font(), 1, weight));
@@ -65,15 +63,6 @@ void ElidedLabel::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
     applyToolTip();
-}
-
-void ElidedLabel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange)
-        update();
-    if (event->type() == QEvent::FontChange)
-        updateGeometry();
 }
 
 /// Letters of another script come from another font, which may be higher.

@@ -25,7 +25,6 @@ public:
 protected:
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
-    void changeEvent(QEvent *event) override;
 
 private:
     int lineHeight() const;
@@ -36,7 +35,6 @@ private:
     QString m_toolTip;
     int m_lines;
     Ink m_ink;
-    QFont::Weight m_weight;
 };
 
 } // namespace das

@@ -2,7 +2,6 @@
 
 #include "widgets/chevronbutton.h"
 #include "widgets/controls.h"
-#include "widgets/issuepanel.h"
 #include "widgets/popover.h"
 #include "widgets/screenreader.h"
 
@@ -195,7 +194,8 @@ void IssueStrip::rebuild()
     auto *rows = newLayout<QVBoxLayout>(m_content, 0);
     const qsizetype shown = m_showsAll ? issues.size() : std::min(issues.size(), kMaxStripRows);
     for (const Issue &issue : issues.first(shown))
-        addRow(issue);
+        rows->addWidget(newRow(issue, rows->count() == 0 ? IssuePanel::Shape::FirstRow
+                                                         : IssuePanel::Shape::Row));
     if (shown < issues.size()) {
         QPushButton *more =
             newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - shown)),
@@ -230,19 +230,15 @@ void IssueStrip::buildLine(const QList<Issue> &issues)
     m_line = nullptr;
     if (m_table == nullptr || issues.isEmpty())
         return;
-    const Issue &worst = issues.first();
-    auto *line = new IssuePanel(worst, IssuePanel::Shape::Line);
-    m_line = line;
-    line->setParent(this);
-    line->setActivation([this, where = worst.where] { emit activated(where); });
-    connectFix(*line, worst);
+    m_line = newRow(issues.first(), IssuePanel::Shape::Line);
+    m_line->setParent(this);
     if (issues.size() < 2)
         return;
     auto *all = new ChevronButton(ChevronButton::Chevron::Down);
     all->setObjectName(u"allOfPageButton"_s);
     all->setText(tr("%n issues", nullptr, static_cast<int>(issues.size())));
     connect(all, &QToolButton::clicked, this, &IssueStrip::openList);
-    line->layout()->addWidget(all);
+    m_line->layout()->addWidget(all);
 }
 
 /// The others, above the line, with their buttons.
@@ -252,7 +248,6 @@ void IssueStrip::openList()
         m_list = new Popover(parentWidget());
         m_list->setObjectName(u"findingsPopover"_s);
         m_all = new IssueStrip(m_session, m_prefixes, m_list);
-        m_all->m_showsAll = true;
         m_list->addColumn(tr("Issues on this page"))->addWidget(m_all);
         connect(m_all, &IssueStrip::activated, m_list, &Popover::closeAndReturnFocus);
         connect(m_all, &IssueStrip::activated, this, &IssueStrip::activated);
@@ -287,23 +282,15 @@ void IssueStrip::announceNew(const QList<Issue> &issues)
     m_messages = messages;
 }
 
-void IssueStrip::addRow(const Issue &issue)
+IssuePanel *IssueStrip::newRow(const Issue &issue, IssuePanel::Shape shape)
 {
-    QLayout *rows = m_content->layout();
-    auto *row = new IssuePanel(issue, rows->count() == 0 ? IssuePanel::Shape::FirstRow
-                                                         : IssuePanel::Shape::Row);
+    auto *row = new IssuePanel(issue, shape);
     row->setActivation([this, where = issue.where] { emit activated(where); });
-    connectFix(*row, issue);
-    rows->addWidget(row);
-}
-
-void IssueStrip::connectFix(const IssuePanel &row, const Issue &issue)
-{
-    if (row.fixButton() == nullptr)
-        return;
+    if (row->fixButton() == nullptr)
+        return row;
     // Queued: the fix changes the plan, which deletes this row with its button.
     connect(
-        row.fixButton(), &QPushButton::clicked, this,
+        row->fixButton(), &QPushButton::clicked, this,
         [this, issue] {
             m_session.applyFix(issue);
             const bool isNextFix =
@@ -312,6 +299,7 @@ void IssueStrip::connectFix(const IssuePanel &row, const Issue &issue)
                 emit fixed(issue.where);
         },
         Qt::QueuedConnection);
+    return row;
 }
 
 } // namespace das

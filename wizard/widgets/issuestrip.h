@@ -1,6 +1,7 @@
 #pragma once
 
 #include "session/plansession.h"
+#include "widgets/issuepanel.h"
 
 #include <QFrame>
 
@@ -9,7 +10,6 @@ class QTableView;
 
 namespace das {
 
-class IssuePanel;
 class Popover;
 
 /// The issues of a table page, below the table: one row each, errors first. Three rows, then
@@ -46,8 +46,7 @@ private:
     int rowInFocus() const;
     void focusRow(int index) const;
     void rebuild();
-    void addRow(const Issue &issue);
-    void connectFix(const IssuePanel &row, const Issue &issue);
+    IssuePanel *newRow(const Issue &issue, IssuePanel::Shape shape);
     void buildLine(const QList<Issue> &issues);
     void openList();
     int heightOfRows(int width) const;

@@ -227,11 +227,4 @@ void IssuesView::keyPressEvent(QKeyEvent *event)
         QListView::keyPressEvent(event);
 }
 
-void IssuesView::changeEvent(QEvent *event)
-{
-    QListView::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        scheduleDelayedItemsLayout();
-}
-
 } // namespace das

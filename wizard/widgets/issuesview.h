@@ -44,7 +44,6 @@ signals:
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
-    void changeEvent(QEvent *event) override;
 
 private:
     RowsModel<IssueRow> *m_model;

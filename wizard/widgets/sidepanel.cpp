@@ -1,10 +1,9 @@
 #include "widgets/sidepanel.h"
 
 #include "look/colours.h"
-#include "look/grid.h"
-#include "look/icons.h"
 #include "steps/stepmodel.h"
 #include "widgets/chevronbutton.h"
+#include "widgets/controls.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
 #include "widgets/steplist.h"
@@ -23,10 +22,8 @@ namespace {
 
 QToolButton *undoButton(QUndoStack &stack, bool isUndo)
 {
-    auto *button = new QToolButton;
-    button->setObjectName(isUndo ? u"undoButton"_s : u"redoButton"_s);
-    button->setIcon(icon(isUndo ? u"undo"_s : u"redo"_s));
-    button->setAutoRaise(true);
+    const QString id = isUndo ? u"undo"_s : u"redo"_s;
+    QToolButton *button = newToolButton(id, {}, id + u"Button"_s);
     button->setFocusPolicy(Qt::TabFocus);
     const auto follow = [button, &stack, isUndo] {
         const bool isPossible = isUndo ? stack.canUndo() : stack.canRedo();

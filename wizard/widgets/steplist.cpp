@@ -154,22 +154,21 @@ StepList::StepList(StepModel &model, QWidget *parent) : QListView(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setMouseTracking(true);
-    const auto choose = [this](const QModelIndex &index) {
-        if (index.flags().testFlag(Qt::ItemIsEnabled))
-            emit stepChosen(index.data(StepModel::IdRole).toString());
-    };
-    connect(this, &QListView::clicked, this, choose);
-    connect(this, &StepList::returnPressed, this, choose);
+    connect(this, &QListView::clicked, this, &StepList::choose);
+}
+
+void StepList::choose(const QModelIndex &index)
+{
+    if (index.flags().testFlag(Qt::ItemIsEnabled))
+        emit stepChosen(index.data(StepModel::IdRole).toString());
 }
 
 void StepList::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-        emit returnPressed(currentIndex());
-        event->accept();
-        return;
-    }
-    QListView::keyPressEvent(event);
+    if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
+        return QListView::keyPressEvent(event);
+    choose(currentIndex());
+    event->accept();
 }
 
 } // namespace das

@@ -18,10 +18,12 @@ public:
 
 signals:
     void stepChosen(const QString &stepId);
-    void returnPressed(const QModelIndex &index);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void choose(const QModelIndex &index);
 };
 
 } // namespace das
