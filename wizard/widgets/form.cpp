@@ -146,7 +146,8 @@ void Form::planWasTypedIn()
 {
     if (m_isLoading || !isVisible())
         return;
-    showCured();
+    for (FormRow *row : std::as_const(m_rows))
+        row->showIssues(issues(), true);
     m_delay.start();
 }
 
@@ -158,12 +159,6 @@ QList<Issue> Form::issues() const
     for (Issue &issue : issues)
         issue.where = whereOf(issue.where);
     return issues;
-}
-
-void Form::showCured()
-{
-    for (FormRow *row : std::as_const(m_rows))
-        row->showIssues(issues(), true);
 }
 
 void Form::showIssues()

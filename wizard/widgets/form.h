@@ -58,7 +58,6 @@ private:
     QList<Issue> issues() const;
     int labelColumn() const;
     void labelAdded(const QLabel &label);
-    void showCured();
     void showIssues();
     void planWasTypedIn();
 

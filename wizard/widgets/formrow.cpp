@@ -57,17 +57,15 @@ QString undoTextAt(const QString &where)
 FormRow::FormRow(Form &form) : m_form(form)
 {
     const Grid grid(this);
-    m_column = new QVBoxLayout(this);
-    m_column->setContentsMargins(0, 0, 0, 0);
-    m_column->setSpacing(grid.g(2.0 / 5));
+    auto *column = newLayout<QVBoxLayout>(this, 2.0 / 5);
     m_line = new QHBoxLayout;
     m_line->setSpacing(grid.g(1.0 / 2));
     m_line->addStretch(1);
-    m_column->addLayout(m_line);
+    column->addLayout(m_line);
     m_below = new QVBoxLayout;
     m_below->setSpacing(grid.g(2.0 / 5));
     m_below->setContentsMargins(readingMargins(form.labelColumn(), 0, 0, 0));
-    m_column->addLayout(m_below);
+    column->addLayout(m_below);
     m_explanation = new SecondaryLabel;
     m_explanation->setContentsMargins(0, 0, 0, grid.g(1.0 / 3));
     m_explanation->hide();
@@ -78,13 +76,14 @@ QLineEdit *FormRow::addLine(const LineField &field)
 {
     auto *edit = new QLineEdit;
     edit->setPlaceholderText(field.placeholder);
-    addSetting(field.where, field.name, edit);
-    bind(field.where, edit, field.width, [this, edit, field](const ClusterPlan &plan) {
-        const QSignalBlocker blocker(edit);
-        const QString text = field.read ? field.read(plan) : valueOf(plan, field.where).toString();
-        if (edit->text() != text)
-            edit->setText(text);
-    });
+    addSetting(field.where, field.name, edit, field.width,
+               [this, edit, field](const ClusterPlan &plan) {
+                   const QSignalBlocker blocker(edit);
+                   const QString text =
+                       field.read ? field.read(plan) : valueOf(plan, field.where).toString();
+                   if (edit->text() != text)
+                       edit->setText(text);
+               });
     // Dictation and completion change the text without editing it.
     connect(edit, &QLineEdit::textChanged, this, [this, field](const QString &text) {
         const QString key = m_form.keyOf(field.where);
@@ -111,8 +110,7 @@ QSpinBox *FormRow::addNumber(const QString &where, const QString &name)
     auto *box = new QSpinBox;
     box->setRange(settingAt(where)->minimum, settingAt(where)->maximum);
     box->setLocale(QLocale::c()); // the digits of the files, as everywhere else on the page
-    addSetting(where, name, box);
-    bind(where, box, kPortWidth, [this, box, where](const ClusterPlan &plan) {
+    addSetting(where, name, box, kPortWidth, [this, box, where](const ClusterPlan &plan) {
         const QSignalBlocker blocker(box);
         const int value = valueOf(plan, where).toInt();
         // What the plan says is shown as it is, even where the field would not accept it.
@@ -134,8 +132,7 @@ QSpinBox *FormRow::addNumber(const QString &where, const QString &name)
 QCheckBox *FormRow::addCheck(const QString &where, const QString &name)
 {
     auto *box = new QCheckBox(labelAt(where));
-    addSetting(where, name, box);
-    bind(where, box, kToEdge, [this, box, where](const ClusterPlan &plan) {
+    addSetting(where, name, box, kToEdge, [this, box, where](const ClusterPlan &plan) {
         box->setChecked(valueOf(plan, where).toBool());
     });
     connect(box, &QCheckBox::clicked, this, [this, where](bool on) {
@@ -149,8 +146,7 @@ QCheckBox *FormRow::addCheck(const QString &where, const QString &name)
 QComboBox *FormRow::addChoice(const ChoiceField &field)
 {
     auto *box = new QComboBox;
-    addSetting(field.where, field.name, box);
-    bind(field.where, box, field.width, [box, field](const ClusterPlan &plan) {
+    addSetting(field.where, field.name, box, field.width, [box, field](const ClusterPlan &plan) {
         const QStringList choices = field.choices(plan);
         QStringList shown;
         for (int i = 0; i < box->count(); ++i)
@@ -167,13 +163,6 @@ QComboBox *FormRow::addChoice(const ChoiceField &field)
         m_form.showIssues();
     });
     return box;
-}
-
-void FormRow::addField(const QString &label, QWidget *field, const QString &where, qreal width,
-                       const std::function<void(const ClusterPlan &)> &load)
-{
-    addLabelled(label, field);
-    bind(where, field, width, load);
 }
 
 QPushButton *FormRow::addButton(const QString &text, const QString &objectName)
@@ -233,10 +222,8 @@ void FormRow::showIssues(const QList<Issue> &issues, bool curedOnly)
     for (Binding &binding : m_bindings) {
         const auto found = std::ranges::find(issues, binding.where, &Issue::where);
         const Issue *issue = found == issues.end() ? nullptr : &*found;
-        const bool shows = !binding.issue->ruleId().isEmpty();
-        if (curedOnly && issue != nullptr && !(shows && binding.issue->ruleId() == issue->id))
-            continue;
-        showIssue(binding, issue);
+        if (!curedOnly || issue == nullptr || binding.issue->ruleId() == issue->id)
+            showIssue(binding, issue);
     }
 }
 
@@ -253,11 +240,13 @@ void FormRow::changeEvent(QEvent *event)
         applyGrid();
 }
 
-void FormRow::addSetting(const QString &where, const QString &name, QWidget *field)
+void FormRow::addSetting(const QString &where, const QString &name, QWidget *field, qreal width,
+                         const Load &load)
 {
     field->setObjectName(name);
     setHelp(*field, Text::tr(settingAt(where)->help));
-    addLabelled(qobject_cast<QCheckBox *>(field) == nullptr ? labelAt(where) : QString(), field);
+    const bool hasOwnLabel = qobject_cast<QCheckBox *>(field) != nullptr;
+    addField(hasOwnLabel ? QString() : labelAt(where), field, where, width, load);
 }
 
 QVariant FormRow::valueOf(const ClusterPlan &plan, const QString &where) const
@@ -265,10 +254,10 @@ QVariant FormRow::valueOf(const ClusterPlan &plan, const QString &where) const
     return valueAt(plan, m_form.keyOf(where)).value_or(PlanValue()).value;
 }
 
-void FormRow::addLabelled(const QString &label, QWidget *field)
+void FormRow::addField(const QString &label, QWidget *field, const QString &where, qreal width,
+                       const Load &load)
 {
-    const qsizetype end = m_line->count() - 1;
-    const auto position = static_cast<int>(end);
+    const int position = m_line->count() - 1;
     const bool isFirst = m_bindings.isEmpty();
     if (isFirst || !label.isEmpty()) {
         auto *text = new QLabel(label);
@@ -284,10 +273,10 @@ void FormRow::addLabelled(const QString &label, QWidget *field)
     if (field->accessibleName().isEmpty())
         field->setAccessibleName(withoutShortcut(label));
     m_line->insertWidget(m_line->count() - 1, field, kFieldStretch);
+    bind(where, field, width, load);
 }
 
-FormRow::Binding &FormRow::bind(const QString &where, QWidget *field, qreal width,
-                                const std::function<void(const ClusterPlan &)> &load)
+void FormRow::bind(const QString &where, QWidget *field, qreal width, const Load &load)
 {
     auto *issue = new FieldIssue;
     issue->setObjectName(field->objectName() + u"Finding"_s);
@@ -311,23 +300,20 @@ FormRow::Binding &FormRow::bind(const QString &where, QWidget *field, qreal widt
         m_form.load(m_form.session().plan());
     });
     applyGrid();
-    return m_bindings.last();
 }
 
 void FormRow::showIssue(Binding &binding, const Issue *issue)
 {
-    auto *edit = qobject_cast<QLineEdit *>(binding.field);
-    if (binding.action != nullptr && issue == nullptr) {
-        edit->removeAction(binding.action);
-        delete binding.action;
-        binding.action = nullptr;
-    }
     if (issue == nullptr) {
+        if (binding.action != nullptr)
+            binding.field->removeAction(binding.action);
+        delete std::exchange(binding.action, nullptr);
         binding.issue->clear();
         describe(*binding.field, binding.description);
         return;
     }
     const QIcon picture = icon(iconNameOf(issue->severity));
+    auto *edit = qobject_cast<QLineEdit *>(binding.field);
     if (edit != nullptr && binding.action == nullptr)
         binding.action = edit->addAction(picture, QLineEdit::TrailingPosition);
     if (binding.action != nullptr) {
@@ -345,17 +331,13 @@ void FormRow::applyGrid()
         m_firstLabel->setFixedWidth(m_form.labelColumn() - m_line->spacing());
     }
     m_below->setContentsMargins(readingMargins(m_form.labelColumn(), 0, 0, 0));
-    for (const Binding &binding : std::as_const(m_bindings))
-        applyFieldWidth(binding);
-}
-
-void FormRow::applyFieldWidth(const Binding &binding) const
-{
-    if (binding.width <= 0)
-        return;
-    // A maximum and never a minimum: in a narrow window the form shrinks.
-    binding.field->setMaximumWidth(Grid(this).x(binding.width));
-    binding.field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    for (const Binding &binding : std::as_const(m_bindings)) {
+        if (binding.width <= 0)
+            continue;
+        // A maximum and never a minimum: in a narrow window the form shrinks.
+        binding.field->setMaximumWidth(Grid(this).x(binding.width));
+        binding.field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    }
 }
 
 } // namespace das

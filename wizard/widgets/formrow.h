@@ -62,6 +62,8 @@ class FormRow : public QWidget {
     Q_OBJECT
 
 public:
+    using Load = std::function<void(const ClusterPlan &)>;
+
     explicit FormRow(Form &form);
 
     QLineEdit *addLine(const LineField &field);
@@ -71,7 +73,7 @@ public:
     /// Any widget as the field of a key; with an empty label below the fields of other rows.
     /// `width` as in LineField; `load` (may be empty) shows the plan in it.
     void addField(const QString &label, QWidget *field, const QString &where, qreal width = kToEdge,
-                  const std::function<void(const ClusterPlan &)> &load = {});
+                  const Load &load = {});
     /// A button beside the fields: "Choose...".
     QPushButton *addButton(const QString &text, const QString &objectName);
     /// The same at the end of the row, to which nothing else is added then.
@@ -106,21 +108,18 @@ private:
         FieldIssue *issue = nullptr;
         QString description; ///< accessible description without an issue
         qreal width = 0;
-        std::function<void(const ClusterPlan &)> load;
+        Load load;
     };
 
     /// Adds the field of a setting, with its label and help.
-    void addSetting(const QString &where, const QString &name, QWidget *field);
+    void addSetting(const QString &where, const QString &name, QWidget *field, qreal width,
+                    const Load &load);
     QVariant valueOf(const ClusterPlan &plan, const QString &where) const;
-    void addLabelled(const QString &label, QWidget *field);
-    Binding &bind(const QString &where, QWidget *field, qreal width,
-                  const std::function<void(const ClusterPlan &)> &load);
+    void bind(const QString &where, QWidget *field, qreal width, const Load &load);
     void showIssue(Binding &binding, const Issue *issue);
     void applyGrid();
-    void applyFieldWidth(const Binding &binding) const;
 
     Form &m_form;
-    QVBoxLayout *m_column;
     QHBoxLayout *m_line;
     QVBoxLayout *m_below;
     QLabel *m_firstLabel = nullptr;
