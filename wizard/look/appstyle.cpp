@@ -24,12 +24,13 @@ QFont fontOf(const QWidget *widget)
 }
 
 /// Fusion draws outlines as Window.darker(140), which is invisible in dark.
-QPalette outlined(QPalette palette)
+template <typename Option>
+Option outlined(Option option)
 {
-    palette.setColor(QPalette::Window,
-                     mix(palette.color(QPalette::Window), palette.color(QPalette::WindowText), 0.42)
-                         .lighter(140));
-    return palette;
+    const QColor line = mix(option.palette.color(QPalette::Window),
+                            option.palette.color(QPalette::WindowText), 0.42);
+    option.palette.setColor(QPalette::Window, line.lighter(140));
+    return option;
 }
 
 void drawFocusFrame(QPainter *painter, const QStyleOption &option, int inset)
@@ -114,27 +115,20 @@ bool AppStyle::needsFocusFrame(const QStyleOption *option) const
 void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *option,
                              QPainter *painter, const QWidget *widget) const
 {
-    if (needsOutline(option)) {
-        if (element == PE_FrameLineEdit || element == PE_PanelLineEdit) {
-            if (const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option)) {
-                QStyleOptionFrame copy(*frame);
-                copy.palette = outlined(copy.palette);
-                QProxyStyle::drawPrimitive(element, &copy, painter, widget);
-                return;
-            }
-        }
-        if (element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton) {
-            if (const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option)) {
-                QStyleOptionButton copy(*button);
-                copy.palette = outlined(copy.palette);
-                QProxyStyle::drawPrimitive(element, &copy, painter, widget);
-                return;
-            }
-        }
+    const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
+    const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
+    const bool isEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
+    const bool isBox = element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
+    if (isEdit && frame != nullptr && needsOutline(option)) {
+        const QStyleOptionFrame copy = outlined(*frame);
+        return QProxyStyle::drawPrimitive(element, &copy, painter, widget);
+    }
+    if (isBox && button != nullptr && needsOutline(option)) {
+        const QStyleOptionButton copy = outlined(*button);
+        return QProxyStyle::drawPrimitive(element, &copy, painter, widget);
     }
     QProxyStyle::drawPrimitive(element, option, painter, widget);
     // A default button looks the same with the focus as without.
-    const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
     if (element == PE_PanelButtonCommand && button != nullptr && needsFocusFrame(option) &&
         button->features.testFlag(QStyleOptionButton::DefaultButton))
         drawFocusFrame(painter, *option, kButtonFrame);
@@ -182,10 +176,8 @@ void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComp
 {
     const auto *spin = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
     if (control == CC_SpinBox && spin != nullptr && needsOutline(option)) {
-        QStyleOptionSpinBox copy(*spin);
-        copy.palette = outlined(copy.palette);
-        QProxyStyle::drawComplexControl(control, &copy, painter, widget);
-        return;
+        const QStyleOptionSpinBox copy = outlined(*spin);
+        return QProxyStyle::drawComplexControl(control, &copy, painter, widget);
     }
     QProxyStyle::drawComplexControl(control, option, painter, widget);
 }

@@ -6,12 +6,10 @@ namespace das {
 
 namespace {
 
-struct Pair {
-    QRgb light;
-    QRgb dark;
-
-    QColor in(const QPalette &palette) const { return {isDark(palette) ? dark : light}; }
-};
+QColor lightOrDark(const QPalette &palette, QRgb light, QRgb dark)
+{
+    return {isDark(palette) ? dark : light};
+}
 
 } // namespace
 
@@ -75,15 +73,15 @@ QColor semanticColour(Semantic semantic, const QPalette &palette)
 {
     switch (semantic) {
     case Semantic::Passed:
-        return Pair{0x1a6b3c, 0x6fcf97}.in(palette);
+        return lightOrDark(palette, 0x1a6b3c, 0x6fcf97);
     case Semantic::Warning:
-        return Pair{0x8a5300, 0xf2b84b}.in(palette);
+        return lightOrDark(palette, 0x8a5300, 0xf2b84b);
     case Semantic::Error:
-        return Pair{0xb3261e, 0xff9a91}.in(palette);
+        return lightOrDark(palette, 0xb3261e, 0xff9a91);
     case Semantic::Hint:
         break;
     }
-    return Pair{0x1f5fa8, 0x7fb5f5}.in(palette);
+    return lightOrDark(palette, 0x1f5fa8, 0x7fb5f5);
 }
 
 QColor semanticTint(Semantic semantic, const QPalette &palette)
@@ -96,30 +94,30 @@ QColor roleColour(Role role, const QPalette &palette)
 {
     switch (role) {
     case Role::Receiver:
-        return Pair{0x2f6fb3, 0x6ca8e8}.in(palette);
+        return lightOrDark(palette, 0x2f6fb3, 0x6ca8e8);
     case Role::Analyzer:
-        return Pair{0x7a4fb0, 0xb594e6}.in(palette);
+        return lightOrDark(palette, 0x7a4fb0, 0xb594e6);
     case Role::Indexer:
-        return Pair{0x0f7b83, 0x4fc1c9}.in(palette);
+        return lightOrDark(palette, 0x0f7b83, 0x4fc1c9);
     case Role::Dashboard:
         break;
     }
-    return Pair{0xa8487e, 0xe38bbb}.in(palette);
+    return lightOrDark(palette, 0xa8487e, 0xe38bbb);
 }
 
 QColor diffColour(DiffColour colour, const QPalette &palette)
 {
     switch (colour) {
     case DiffColour::AddedLine:
-        return Pair{0xe3f5e9, 0x16352a}.in(palette);
+        return lightOrDark(palette, 0xe3f5e9, 0x16352a);
     case DiffColour::AddedWords:
-        return Pair{0xaee3c0, 0x1f5c3d}.in(palette);
+        return lightOrDark(palette, 0xaee3c0, 0x1f5c3d);
     case DiffColour::RemovedLine:
-        return Pair{0xfcebe9, 0x432524}.in(palette);
+        return lightOrDark(palette, 0xfcebe9, 0x432524);
     case DiffColour::RemovedWords:
         break;
     }
-    return Pair{0xf5bdb8, 0x7a3732}.in(palette);
+    return lightOrDark(palette, 0xf5bdb8, 0x7a3732);
 }
 
 QPalette itemViewPalette(QPalette palette)

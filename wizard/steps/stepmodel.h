@@ -43,12 +43,7 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
 private:
-    struct Row {
-        bool isHeading = false;
-        Step step; ///< of a heading only the section counts
-    };
-
-    QList<Row> m_rows;
+    QList<Step> m_rows; ///< a heading has no id: only its section counts
 };
 
 } // namespace das

@@ -2,35 +2,28 @@
 
 #include "support/text.h"
 
+#include <algorithm>
+
 namespace das {
+
+QString withFullStop(const QString &text)
+{
+    return text.isEmpty() || text.endsWith(u'.') ? text : text + u'.';
+}
 
 QString withAdvice(const QString &sentence, const Fix &fix)
 {
     if (fix.apply || fix.label.isEmpty())
         return sentence;
-    const auto closed = [](const QString &part) {
-        return part.isEmpty() || part.endsWith(u'.') ? part : part + u'.';
-    };
-    return QStringList{closed(sentence), closed(fix.label)}.join(u' ').trimmed();
+    return QStringList{withFullStop(sentence), withFullStop(fix.label)}.join(u' ').trimmed();
 }
 
 IssueCounts countIssues(const QList<Issue> &issues)
 {
-    IssueCounts counts;
-    for (const Issue &issue : issues) {
-        switch (issue.severity) {
-        case Severity::Error:
-            ++counts.errors;
-            break;
-        case Severity::Warning:
-            ++counts.warnings;
-            break;
-        case Severity::Hint:
-            ++counts.hints;
-            break;
-        }
-    }
-    return counts;
+    const auto count = [&issues](Severity severity) {
+        return std::ranges::count(issues, severity, &Issue::severity);
+    };
+    return {count(Severity::Error), count(Severity::Warning), count(Severity::Hint)};
 }
 
 QString countsText(const IssueCounts &counts)

@@ -20,6 +20,8 @@ struct StepStatus {
     bool operator==(const StepStatus &) const = default;
 };
 
+/// An empty text stays empty.
+QString withFullStop(const QString &text);
 /// `sentence`, then what to do as a sentence of its own where only a person can do it.
 QString withAdvice(const QString &sentence, const Fix &fix);
 

@@ -4,6 +4,7 @@
 #include "look/colours.h"
 #include "look/grid.h"
 #include "look/icons.h"
+#include "steps/stepstatus.h"
 #include "support/result.h"
 #include "widgets/controls.h"
 #include "widgets/rowsmodel.h"
@@ -161,16 +162,13 @@ public:
 
 IssueRow rowOf(const Issue &issue)
 {
-    const auto sentence = [](const QString &text) {
-        return text.isEmpty() || text.endsWith(u'.') ? text : text + u'.';
-    };
-    QStringList parts{sentence(issue.detail), sentence(issue.fix.label)};
+    QStringList parts{withFullStop(issue.detail), withFullStop(issue.fix.label)};
     parts.removeAll({});
     QString place = issue.place.line > 0 ? issue.place.text() : issue.place.file;
     if (issue.count > 1)
         place = IssuesView::tr("%1, the first of %2", "file and line, number of times")
                     .arg(place, QString::number(issue.count));
-    parts.prepend(sentence(issue.message));
+    parts.prepend(withFullStop(issue.message));
     const Error line{severityName(issue.severity) + u": "_s + parts.join(u' '), issue.place.file,
                      static_cast<int>(issue.place.line)};
     return {.icon = iconNameOf(issue.severity),
