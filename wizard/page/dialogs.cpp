@@ -57,6 +57,15 @@ void showFileDialog(QFileDialog *dialog, const QString &folderKey,
     dialog->open();
 }
 
+QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &detail = {})
+{
+    auto *box = new QMessageBox(window);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setText(text);
+    box->setInformativeText(detail);
+    return box;
+}
+
 } // namespace
 
 Dialogs::Dialogs(QWidget *window) : m_window(window) {}
@@ -92,9 +101,8 @@ void Dialogs::chooseFolder(const QString &title, const QString &folderKey, const
 
 void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer)
 {
-    auto *box = new QMessageBox(m_window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setText(tr("Save changes to %1 before closing?").arg(planName));
+    QMessageBox *box =
+        newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName));
     QPushButton *save = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
     QPushButton *discard =
         box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
@@ -115,10 +123,7 @@ void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAn
 void Dialogs::ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
                   const std::function<void(bool)> &answer)
 {
-    auto *box = new QMessageBox(m_window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setText(text);
-    box->setInformativeText(detail);
+    QMessageBox *box = newMessageBox(m_window, text, detail);
     QPushButton *accept = box->addButton(yes, QMessageBox::AcceptRole);
     QPushButton *refuse = box->addButton(no, QMessageBox::RejectRole);
     box->setDefaultButton(accept);
@@ -130,10 +135,7 @@ void Dialogs::ask(const QString &text, const QString &detail, const QString &yes
 
 void Dialogs::showText(const QString &text, const QString &detail)
 {
-    auto *box = new QMessageBox(m_window);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setText(text);
-    box->setInformativeText(detail);
+    QMessageBox *box = newMessageBox(m_window, text, detail);
     box->addButton(QMessageBox::Close);
     box->open();
 }

@@ -3,6 +3,7 @@
 #include "plan/planjson.h"
 #include "plan/planvalues.h"
 #include "session/plansession.h"
+#include "session/recentplans.h"
 #include "session/startplan.h"
 #include "support/fileio.h"
 
@@ -87,21 +88,13 @@ void PlanFiles::saveAs()
 
 void PlanFiles::saveFirst(const std::function<void()> &then)
 {
-    if (!m_session.isModified()) {
-        then();
-        return;
-    }
+    if (!m_session.isModified())
+        return then();
     m_dialogs->askToSave(m_session.name(), [this, then](SaveAnswer answer) {
-        switch (answer) {
-        case SaveAnswer::Save:
+        if (answer == SaveAnswer::Save)
             saveThen(then, m_session.filePath().isEmpty());
-            break;
-        case SaveAnswer::CloseWithoutSaving:
+        else if (answer == SaveAnswer::CloseWithoutSaving)
             then();
-            break;
-        case SaveAnswer::GoOnEditing:
-            break;
-        }
     });
 }
 
@@ -134,7 +127,7 @@ void PlanFiles::saveThen(const std::function<void()> &then, bool askForFile)
 /// The next new plan is likely to be for the same product.
 void PlanFiles::noteFile()
 {
-    m_recent.add(m_session.filePath());
+    RecentPlans().add(m_session.filePath());
     rememberProduct(m_session.plan().product);
 }
 

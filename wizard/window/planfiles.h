@@ -2,7 +2,6 @@
 
 #include "page/dialogs.h"
 #include "session/planrecovery.h"
-#include "session/recentplans.h"
 
 #include <functional>
 
@@ -19,7 +18,6 @@ public:
 
     /// In place of those given first; not owned.
     void setDialogs(Dialogs &dialogs) { m_dialogs = &dialogs; }
-    const RecentPlans &recent() const { return m_recent; }
 
     /// Asks for the file if `path` is empty.
     void open(const QString &path = {});
@@ -47,7 +45,6 @@ private:
     PlanSession &m_session;
     Dialogs *m_dialogs;
     PlanRecovery m_recovery;
-    RecentPlans m_recent;
 };
 
 } // namespace das

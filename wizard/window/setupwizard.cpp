@@ -85,7 +85,8 @@ PlanPage *SetupWizard::page(const QString &stepId) const
 
 bool SetupWizard::isReachable(const QString &stepId) const
 {
-    return m_pages->isReachable(stepId);
+    const int id = m_pages->idOf(stepId);
+    return id >= 0 && m_pages->isReachable(id);
 }
 
 bool SetupWizard::isHeld() const
@@ -109,9 +110,7 @@ bool SetupWizard::goToStep(const QString &stepId)
 void SetupWizard::goToField(const QString &where)
 {
     const int id = m_pages->idOfField(where);
-    if (id < 0)
-        return;
-    if (goToStep(stepIds()[id]))
+    if (id >= 0 && goToStep(stepIds()[id]))
         m_pages->at(id)->focusWhere(where);
 }
 

@@ -3,6 +3,7 @@
 #include "look/desktoplook.h"
 #include "page/planpage.h"
 #include "session/plansession.h"
+#include "session/recentplans.h"
 #include "support/languages.h"
 #include "window/planfiles.h"
 #include "window/setupwizard.h"
@@ -10,12 +11,10 @@
 
 #include <QActionGroup>
 #include <QApplication>
-#include <QDesktopServices>
 #include <QFileInfo>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QShortcut>
-#include <QUrl>
 
 namespace das {
 
@@ -47,13 +46,6 @@ private:
     SetupWizard &m_wizard;
 };
 
-template <typename Function>
-void addKey(SetupWizard &wizard, const QKeySequence &keys, Function function)
-{
-    auto *shortcut = new QShortcut(keys, &wizard);
-    QObject::connect(shortcut, &QShortcut::activated, &wizard, function);
-}
-
 void focusNextPart(const SetupWizard &wizard, bool forward)
 {
     const QList<QWidget *> parts = wizard.parts();
@@ -63,16 +55,6 @@ void focusNextPart(const SetupWizard &wizard, bool forward)
         at = 1;
     const qsizetype count = parts.size();
     parts[(at + (forward ? 1 : count - 1)) % count]->setFocus(Qt::ShortcutFocusReason);
-}
-
-void addStepKeys(SetupWizard &wizard)
-{
-    const QStringList steps = wizard.stepIds();
-    for (qsizetype i = 0; i < std::min<qsizetype>(10, steps.size()); ++i) {
-        const auto key = static_cast<Qt::Key>(Qt::Key_0 + (i + 1) % 10);
-        addKey(wizard, QKeySequence(QKeyCombination(Qt::CTRL, key)),
-               [&wizard, id = steps[i]] { wizard.goToStep(id); });
-    }
 }
 
 /// Each language under its own name, for whoever cannot read the one that is shown.
@@ -113,21 +95,24 @@ void addColours(QMenu &menu, SetupWizard &wizard)
 void addWizardActions(SetupWizard &wizard, PlanSession &session)
 {
     new UndoKeys(wizard);
-    addStepKeys(wizard);
-    addKey(wizard, QKeyCombination(Qt::ALT, Qt::Key_Left),
-           [&wizard] { wizard.goToNeighbour(false); });
-    addKey(wizard, QKeyCombination(Qt::ALT, Qt::Key_Right),
-           [&wizard] { wizard.goToNeighbour(true); });
-    addKey(wizard, Qt::Key_F6, [&wizard] { focusNextPart(wizard, true); });
-    addKey(wizard, QKeyCombination(Qt::SHIFT, Qt::Key_F6),
-           [&wizard] { focusNextPart(wizard, false); });
-    addKey(wizard, Qt::Key_F8, [&wizard] { wizard.goToNextIssue(true); });
-    addKey(wizard, QKeyCombination(Qt::SHIFT, Qt::Key_F8),
-           [&wizard] { wizard.goToNextIssue(false); });
-    addKey(wizard, QKeySequence::Undo, [&session] { session.undoStack().undo(); });
-    addKey(wizard, QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z),
+    const auto addKey = [&wizard](const QKeySequence &keys, auto function) {
+        QObject::connect(new QShortcut(keys, &wizard), &QShortcut::activated, &wizard, function);
+    };
+    const QStringList steps = wizard.stepIds();
+    for (qsizetype i = 0; i < std::min<qsizetype>(10, steps.size()); ++i) {
+        const auto key = static_cast<Qt::Key>(Qt::Key_0 + (i + 1) % 10);
+        addKey(QKeyCombination(Qt::CTRL, key), [&wizard, id = steps[i]] { wizard.goToStep(id); });
+    }
+    addKey(QKeyCombination(Qt::ALT, Qt::Key_Left), [&wizard] { wizard.goToNeighbour(false); });
+    addKey(QKeyCombination(Qt::ALT, Qt::Key_Right), [&wizard] { wizard.goToNeighbour(true); });
+    addKey(Qt::Key_F6, [&wizard] { focusNextPart(wizard, true); });
+    addKey(QKeyCombination(Qt::SHIFT, Qt::Key_F6), [&wizard] { focusNextPart(wizard, false); });
+    addKey(Qt::Key_F8, [&wizard] { wizard.goToNextIssue(true); });
+    addKey(QKeyCombination(Qt::SHIFT, Qt::Key_F8), [&wizard] { wizard.goToNextIssue(false); });
+    addKey(QKeySequence::Undo, [&session] { session.undoStack().undo(); });
+    addKey(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z),
            [&session] { session.undoStack().redo(); });
-    addKey(wizard, QKeyCombination(Qt::CTRL, Qt::Key_T), [&wizard] {
+    addKey(QKeyCombination(Qt::CTRL, Qt::Key_T), [&wizard] {
         if (PlanPage *page = wizard.page(wizard.currentStepId()))
             page->testConnections();
     });
@@ -137,11 +122,8 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
 {
     auto *menu = new QMenu(&wizard);
     const auto add = [menu, &wizard](const QString &text, const QKeySequence &keys, auto function) {
-        QAction *action = menu->addAction(text);
-        action->setShortcut(keys);
-        QObject::connect(action, &QAction::triggered, &wizard, function);
-        wizard.addAction(action); // the keys work while the menu is closed
-        return action;
+        // The wizard has it, too, so that the keys work while the menu is closed.
+        wizard.addAction(menu->addAction(text, keys, &wizard, function));
     };
     add(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
         [&wizard] { wizard.newPlan(); });
@@ -168,13 +150,12 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
                      [languageMenu, &wizard] { languageMenu->setEnabled(!wizard.isHeld()); });
     QObject::connect(menu, &QMenu::aboutToShow, recentMenu, [recentMenu, &wizard, &files] {
         recentMenu->clear();
-        const QStringList paths = files.recent().paths();
+        const QStringList paths = RecentPlans().paths();
         recentMenu->setEnabled(!paths.isEmpty());
         for (const QString &path : paths) {
-            QAction *action = recentMenu->addAction(QFileInfo(path).completeBaseName());
+            QAction *action = recentMenu->addAction(QFileInfo(path).completeBaseName(), &wizard,
+                                                    [&files, path] { files.open(path); });
             action->setToolTip(path);
-            QObject::connect(action, &QAction::triggered, &wizard,
-                             [&files, path] { files.open(path); });
         }
     });
     return menu;

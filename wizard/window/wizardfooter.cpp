@@ -9,32 +9,6 @@
 
 namespace das {
 
-namespace {
-
-struct Reason {
-    QString text; ///< empty: there is none
-    QString iconName;
-};
-
-Reason reasonOf(const PlanPage &page, bool hasAfter)
-{
-    if (const QString notReady = page.reasonNotReady(); !notReady.isEmpty())
-        return {notReady, u"hint"_s};
-    const auto errors = static_cast<int>(countIssues(page.ownIssues()).errors);
-    if (errors > 0)
-        return {WizardFooter::tr("Fix %n errors to continue", nullptr, errors), u"error"_s};
-    if (const QList<Issue> missing = page.ownMissing(); countIssues(missing).errors > 0) {
-        const Issue &first = missing.first();
-        return {first.fix.apply ? first.message : first.fix.label, u"hint"_s};
-    }
-    const StepStatus shown = shownStatus(page.status(), true, page.ownIssues());
-    if (shown.state == StepState::Warning && hasAfter)
-        return {WizardFooter::tr("%1 (you can continue)").arg(shown.summary), u"warning"_s};
-    return {};
-}
-
-} // namespace
-
 WizardFooter::WizardFooter(QWizard &wizard)
     : QObject(&wizard),
       m_wizard(wizard),
@@ -87,14 +61,31 @@ void WizardFooter::showPage(const PlanPage &page, bool hasBefore, bool hasAfter)
     m_back->setEnabled(hasBefore && !page.holdsWindow());
     for (const QWizard::WizardButton which : {QWizard::NextButton, QWizard::FinishButton})
         m_wizard.button(which)->setEnabled(page.isComplete());
-    const Reason reason = reasonOf(page, hasAfter);
-    m_reason->setText(reason.text);
-    m_reason->setToolTip(reason.text); // it may be cut
-    m_reason->setIcon(reason.iconName.isEmpty() ? QIcon() : icon(reason.iconName));
+    const QList<Issue> issues = page.ownIssues();
+    const auto errors = static_cast<int>(countIssues(issues).errors);
+    if (const QString notReady = page.reasonNotReady(); !notReady.isEmpty()) {
+        showReason(notReady, u"hint"_s);
+    } else if (errors > 0) {
+        showReason(tr("Fix %n errors to continue", nullptr, errors), u"error"_s);
+    } else if (const QList<Issue> missing = page.ownMissing(); countIssues(missing).errors > 0) {
+        const Issue &first = missing.first();
+        showReason(first.fix.apply ? first.message : first.fix.label, u"hint"_s);
+    } else if (const StepStatus shown = shownStatus(page.status(), true, issues);
+               shown.state == StepState::Warning && hasAfter) {
+        showReason(tr("%1 (you can continue)").arg(shown.summary), u"warning"_s);
+    } else {
+        showReason({}, {});
+    }
+    m_wizard.button(QWizard::NextButton)->setToolTip(errors > 0 ? m_reason->text() : QString());
+}
+
+void WizardFooter::showReason(const QString &text, const QString &iconName)
+{
+    m_reason->setText(text);
+    m_reason->setToolTip(text); // it may be cut
+    m_reason->setIcon(iconName.isEmpty() ? QIcon() : icon(iconName));
     // Without a reason the button is not there; QWizard decides on visibility itself.
-    m_reason->setVisible(!reason.text.isEmpty());
-    m_wizard.button(QWizard::NextButton)
-        ->setToolTip(countIssues(page.ownIssues()).errors > 0 ? reason.text : QString());
+    m_reason->setVisible(!text.isEmpty());
 }
 
 } // namespace das

@@ -31,6 +31,8 @@ signals:
     void backClicked();
 
 private:
+    void showReason(const QString &text, const QString &iconName);
+
     QWizard &m_wizard;
     QToolButton *m_reason;
     QPushButton *m_back;

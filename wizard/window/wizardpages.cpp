@@ -60,7 +60,7 @@ QList<Step> WizardPages::steps()
             const QList<Issue> missing = page->ownMissing();
             if (step.status.state == StepState::Complete && countIssues(missing).errors > 0)
                 step.status = {.summary = missing.first().message, .state = StepState::NotVisited};
-            step.isReachable = isOpen(id);
+            step.isReachable = isReachable(id);
         }
         steps.append(step);
     }
@@ -75,13 +75,7 @@ int WizardPages::idOfField(const QString &where)
     return page == pages.end() ? -1 : static_cast<int>(std::distance(pages.begin(), page));
 }
 
-bool WizardPages::isReachable(const QString &stepId)
-{
-    const int id = idOf(stepId);
-    return id >= 0 && isOpen(id);
-}
-
-bool WizardPages::isOpen(int id) const
+bool WizardPages::isReachable(int id) const
 {
     const int current = m_wizard.currentId();
     return current < 0 || current == id || !m_pages[current]->holdsWindow();
@@ -110,11 +104,6 @@ int WizardPages::reviewAfter(int id) const
             break;
     }
     return -1;
-}
-
-void WizardPages::makeRest()
-{
-    m_turn.start();
 }
 
 void WizardPages::makeNext()

@@ -37,8 +37,8 @@ public:
     QList<Step> steps();
     /// The page that shows that key of the plan file; -1: there is none.
     int idOfField(const QString &where);
-    /// Whether the step is needed, and the page that is shown can be left.
-    bool isReachable(const QString &stepId);
+    /// Whether it is the page that is shown, or that one can be left.
+    bool isReachable(int id) const;
     /// The next page that is needed, after or before that one; -1: there is none.
     int neighbourOf(int id, bool forward);
     /// The first page of the review, if the pages between that one and it have nothing to ask; else
@@ -46,7 +46,7 @@ public:
     int reviewAfter(int id) const;
 
     /// From now on makes a page with each turn of the event loop, until all are there.
-    void makeRest();
+    void makeRest() { m_turn.start(); }
 
 signals:
     void made(das::PlanPage *page);
@@ -55,7 +55,6 @@ signals:
 
 private:
     void makeNext();
-    bool isOpen(int id) const;
 
     QWizard &m_wizard;
     PlanSession &m_session;

@@ -12,16 +12,13 @@ namespace das {
 
 namespace {
 
-QString languageKey()
-{
-    return u"window/language"_s;
-}
+const QString kLanguageKey = u"window/language"_s;
 
 } // namespace
 
 QString chosenLanguage()
 {
-    return QSettings().value(languageKey()).toString();
+    return QSettings().value(kLanguageKey).toString();
 }
 
 void useChosenLanguage()
@@ -51,7 +48,7 @@ void WizardWindow::setLanguage(const QString &code)
 {
     if (m_wizard->isHeld())
         return;
-    QSettings().setValue(languageKey(), code);
+    QSettings().setValue(kLanguageKey, code);
     useChosenLanguage();
     m_session.translateIssues();
     const QString step = m_wizard->currentStepId();
