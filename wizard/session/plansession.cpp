@@ -192,6 +192,16 @@ void PlanSession::setSecrets(const Secrets &secrets)
     emit secretsChanged();
 }
 
+void PlanSession::setSecret(const QString &name, const std::optional<QString> &value)
+{
+    Secrets secrets = m_secrets;
+    if (value)
+        secrets.insert(name, *value);
+    else
+        secrets.remove(name);
+    setSecrets(secrets);
+}
+
 QString PlanSession::name() const
 {
     return m_filePath.isEmpty() ? tr("New plan") : QFileInfo(m_filePath).completeBaseName();

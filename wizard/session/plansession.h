@@ -62,6 +62,8 @@ public:
     const Secrets &secrets() const { return m_secrets; }
     /// Held in memory only.
     void setSecrets(const Secrets &secrets);
+    /// One of them; without a value it is taken away.
+    void setSecret(const QString &name, const std::optional<QString> &value);
 
     /// The plan's file; empty if it has none yet.
     const QString &filePath() const { return m_filePath; }

@@ -16,20 +16,9 @@ namespace {
 
 constexpr qsizetype kMaxCount = 10;
 
-QString settingsKey()
-{
-    return u"recentPlans"_s;
-}
-
-QString doneKey()
-{
-    return u"doneSteps"_s;
-}
-
-QString begunKey()
-{
-    return u"begunPlans"_s;
-}
+const QString kRecentKey = u"recentPlans"_s;
+const QString kDoneKey = u"doneSteps"_s;
+const QString kBegunKey = u"begunPlans"_s;
 
 QString dayText(const QDateTime &when, const QDateTime &now)
 {
@@ -47,18 +36,17 @@ QString dayText(const QDateTime &when, const QDateTime &now)
 
 QStringList RecentPlans::paths() const
 {
-    QStringList paths = QSettings().value(settingsKey()).toStringList();
+    QStringList paths = QSettings().value(kRecentKey).toStringList();
     paths.removeIf([](const QString &path) { return !QFileInfo(path).isFile(); });
     return paths;
 }
 
 void RecentPlans::add(const QString &path)
 {
-    QStringList paths = QSettings().value(settingsKey()).toStringList();
+    QStringList paths = QSettings().value(kRecentKey).toStringList();
     paths.removeAll(path);
     paths.prepend(path);
-    QSettings().setValue(settingsKey(), QStringList(paths.first(
-                                            kMaxCount < paths.size() ? kMaxCount : paths.size())));
+    QSettings().setValue(kRecentKey, paths.mid(0, kMaxCount));
     emit changed();
 }
 
@@ -77,34 +65,34 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 
 QStringList doneSteps(const QString &path)
 {
-    return QSettings().value(doneKey()).toMap().value(path).toStringList();
+    return QSettings().value(kDoneKey).toMap().value(path).toStringList();
 }
 
 void setDoneSteps(const QString &path, const QStringList &ids)
 {
     QSettings settings;
-    QVariantMap done = settings.value(doneKey()).toMap();
-    const QStringList recent = settings.value(settingsKey()).toStringList();
+    QVariantMap done = settings.value(kDoneKey).toMap();
+    const QStringList recent = settings.value(kRecentKey).toStringList();
     done.removeIf([&recent](auto entry) { return !recent.contains(entry.key()); });
     done.insert(path, ids);
-    settings.setValue(doneKey(), done);
+    settings.setValue(kDoneKey, done);
 }
 
 bool isBegunHere(const QString &path, const QByteArray &bytes)
 {
-    const QVariantMap begun = QSettings().value(begunKey()).toMap();
+    const QVariantMap begun = QSettings().value(kBegunKey).toMap();
     return begun.contains(path) && begun[path].toString() == sha256Of(bytes);
 }
 
 void setBegunHere(const QString &path, const QByteArray &bytes, bool isBegunHere)
 {
     QSettings settings;
-    QVariantMap begun = settings.value(begunKey()).toMap();
+    QVariantMap begun = settings.value(kBegunKey).toMap();
     begun.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
     begun.remove(path);
     if (isBegunHere)
         begun.insert(path, sha256Of(bytes));
-    settings.setValue(begunKey(), begun);
+    settings.setValue(kBegunKey, begun);
 }
 
 } // namespace das

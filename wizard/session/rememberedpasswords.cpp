@@ -88,11 +88,8 @@ void RememberedPasswords::followAccounts()
         if (key == before.key)
             continue;
         // The password of one account is not that of another.
-        if (before.kept && before.kept == typed(name)) {
-            Secrets secrets = m_session.secrets();
-            secrets.remove(name);
-            m_session.setSecrets(secrets);
-        }
+        if (before.kept && before.kept == typed(name))
+            m_session.setSecret(name, std::nullopt);
         m_entries.insert(name, {key});
         m_delay.start();
         emit changed();
@@ -116,11 +113,8 @@ void RememberedPasswords::lookUp()
 void RememberedPasswords::takeFound(const QString &name, const QString &password)
 {
     m_entries[name].kept = password;
-    if (typed(name)) // which wins
-        return;
-    Secrets secrets = m_session.secrets();
-    secrets.insert(name, password);
-    m_session.setSecrets(secrets);
+    if (!typed(name)) // which wins
+        m_session.setSecret(name, password);
 }
 
 Keyring::Done RememberedPasswords::forAccount(const QString &name, const Keyring::Done &take)

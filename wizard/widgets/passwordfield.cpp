@@ -29,12 +29,7 @@ PasswordField::PasswordField(PlanSession &session, const QString &password,
                             "in the plan. Press Ctrl+E to show it."));
     connect(m_eye, &QAction::triggered, this, [this] { setShown(!isShown()); });
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
-        Secrets secrets = m_session.secrets();
-        if (text.isEmpty())
-            secrets.remove(m_password);
-        else
-            secrets.insert(m_password, text);
-        m_session.setSecrets(secrets);
+        m_session.setSecret(m_password, text.isEmpty() ? std::nullopt : std::optional(text));
     });
     connect(this, &QLineEdit::editingFinished, this,
             [this] { RememberedPasswords::of(m_session).wasTyped(m_password); });
