@@ -3,6 +3,9 @@
 #include "support/text.h"
 #include "topology/primitives.h"
 
+#include <algorithm>
+#include <array>
+
 namespace das {
 
 namespace {
@@ -16,6 +19,22 @@ constexpr qreal kArrow = 14;
 constexpr qreal kTileBadge = 13;
 constexpr qreal kTileArrow = 9;
 constexpr int kTileDigits = 4;
+
+/// In the order of the bands of a stripe.
+constexpr std::array kRoleLooks{
+    RoleLook{Role::Receiver, QT_TRANSLATE_NOOP("das", "Receiver"),
+             QT_TRANSLATE_NOOP("das", "Receivers"), ColourRole::ReceiverStripe,
+             ColourRole::ReceiverTile, ColourRole::ReceiverLane},
+    RoleLook{Role::Indexer, QT_TRANSLATE_NOOP("das", "Indexer"),
+             QT_TRANSLATE_NOOP("das", "Indexers"), ColourRole::IndexerStripe,
+             ColourRole::IndexerTile, ColourRole::IndexerLane},
+    RoleLook{Role::Analyzer, QT_TRANSLATE_NOOP("das", "Analyzer"),
+             QT_TRANSLATE_NOOP("das", "Analyzers"), ColourRole::AnalyzerStripe,
+             ColourRole::AnalyzerTile, ColourRole::AnalyzerLane},
+    RoleLook{Role::Dashboard, QT_TRANSLATE_NOOP("das", "Dashboard"),
+             QT_TRANSLATE_NOOP("das", "Dashboards"), ColourRole::DashboardStripe,
+             ColourRole::DashboardTile, ColourRole::DashboardLane},
+};
 
 QString shownId(const NodePlan &node)
 {
@@ -31,8 +50,8 @@ QString shownIp(const NodePlan &node)
 QString portLine(const NodeCard &card)
 {
     QStringList parts;
-    if (card.httpsPort > 0)
-        parts.append(u"HTTPS %1"_s.arg(card.httpsPort));
+    if (const int https = card.port("https"_L1); https > 0)
+        parts.append(u"HTTPS %1"_s.arg(https));
     if (card.node.portOffset != 0)
         parts.append(Text::tr("offset %1").arg(card.node.portOffset));
     return parts.join(", "_L1);
@@ -51,25 +70,12 @@ QString tileText(const NodePlan &node)
 
 QString toolTip(const NodeCard &card)
 {
-    QStringList lines{shownId(card.node), clusterAddress(card.node)};
-    lines.append(portLine(card));
+    QStringList lines{shownId(card.node), clusterAddress(card.node), portLine(card)};
     if (card.commits)
         lines.append(Text::tr("commits to Subversion"));
     lines.append(card.state.issue);
     lines.removeAll(QString());
     return lines.join(u'\n');
-}
-
-DiagramBox nodeBox(const NodeCard &card, Density density, QPointF at)
-{
-    DiagramBox box;
-    box.id = card.boxId;
-    box.kind = BoxKind::Node;
-    box.where = u"nodes/%1"_s.arg(card.position);
-    box.rect = QRectF(at, cardSize(density).size);
-    box.radius = 4;
-    box.toolTip = toolTip(card);
-    return box;
 }
 
 bool hasBadge(const NodeCard &card)
@@ -135,19 +141,6 @@ void addTile(TopologyDiagram &diagram, const NodeCard &card, const QRectF &rect)
              kTileBadge});
 }
 
-ColourRole tileEdge(Roles roles)
-{
-    if (roles == Role::Receiver)
-        return ColourRole::ReceiverTile;
-    if (roles == Role::Analyzer)
-        return ColourRole::AnalyzerTile;
-    if (roles == Role::Indexer)
-        return ColourRole::IndexerTile;
-    if (roles == Role::Dashboard)
-        return ColourRole::DashboardTile;
-    return ColourRole::MixedTile;
-}
-
 } // namespace
 
 Density densityFor(qsizetype nodes)
@@ -172,14 +165,21 @@ CardSize cardSize(Density density)
 
 void addCard(TopologyDiagram &diagram, const NodeCard &card, Density density, QPointF at)
 {
-    DiagramBox box = nodeBox(card, density, at);
+    DiagramBox box{.id = card.boxId,
+                   .kind = BoxKind::Node,
+                   .where = card.where,
+                   .rect = QRectF(at, cardSize(density).size),
+                   .radius = density == Density::Tile ? 3.0 : 4.0,
+                   .toolTip = toolTip(card)};
     if (density == Density::Tile) {
-        colourBox(box, card.state.mark, tileEdge(card.node.roles));
-        box.radius = 3;
+        colourBox(box, card.state.mark, lookOf(card.node.roles).tile);
         box.edgeWidth = box.fill == ColourRole::Canvas ? 1 : 1.6;
     } else {
         colourBox(box, card.state.mark, ColourRole::Edge);
-        box.stripe = stripeOf(card.node.roles);
+        for (const RoleLook &look : kRoleLooks) {
+            if (card.node.roles.testFlag(look.role))
+                box.stripe.append(look.stripe);
+        }
     }
     diagram.boxes.append(box);
     switch (density) {
@@ -192,18 +192,19 @@ void addCard(TopologyDiagram &diagram, const NodeCard &card, Density density, QP
     }
 }
 
-QList<ColourRole> stripeOf(Roles roles)
+int NodeCard::port(QLatin1StringView id) const
 {
-    QList<ColourRole> bands;
-    if (roles.testFlag(Role::Receiver))
-        bands.append(ColourRole::ReceiverStripe);
-    if (roles.testFlag(Role::Indexer))
-        bands.append(ColourRole::IndexerStripe);
-    if (roles.testFlag(Role::Analyzer))
-        bands.append(ColourRole::AnalyzerStripe);
-    if (roles.testFlag(Role::Dashboard))
-        bands.append(ColourRole::DashboardStripe);
-    return bands;
+    const auto found = std::ranges::find(ports, id, &EffectivePort::id);
+    return found == ports.end() ? 0 : found->number;
+}
+
+RoleLook lookOf(Roles roles)
+{
+    for (const RoleLook &look : kRoleLooks) {
+        if (roles == look.role)
+            return look;
+    }
+    return {Role::Receiver, "", "", ColourRole::None, ColourRole::MixedTile, ColourRole::MixedLane};
 }
 
 QString clusterAddress(const NodePlan &node)

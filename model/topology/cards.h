@@ -30,19 +30,32 @@ CardSize cardSize(Density density);
 /// A node with what is known about it.
 struct NodeCard {
     NodePlan node;
-    int position = 0; ///< in the plan
+    QString where; ///< key of the plan file
     QString boxId;
     ElementState state;
-    int httpsPort = 0; ///< 0: not known
+    QList<EffectivePort> ports;
     bool commits = false;
     bool hasPortsOfAll = false; ///< the frame shows them once
+
+    /// The number of the port of that id; 0: not known.
+    int port(QLatin1StringView id) const;
 };
 
 /// Draws the node with its top left corner at `at`.
 void addCard(TopologyDiagram &diagram, const NodeCard &card, Density density, QPointF at);
 
-/// The colours of the stripe, one band a role.
-QList<ColourRole> stripeOf(Roles roles);
+/// Names and colours of the nodes of a role.
+struct RoleLook {
+    Role role;
+    const char *singular; ///< translated in context "das"
+    const char *plural;
+    ColourRole stripe;
+    ColourRole tile;
+    ColourRole lane;
+};
+
+/// For several roles or none: the colours of mixed tiles and lanes, and nothing else.
+RoleLook lookOf(Roles roles);
 
 /// "192.168.48.205:4000", IPv6 in brackets.
 QString clusterAddress(const NodePlan &node);

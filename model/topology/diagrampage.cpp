@@ -40,17 +40,12 @@ void appendCount(QStringList &parts, qsizetype count, const QString &one, const 
 SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const ProductProfile *profile,
                   const TopologyState &state)
 {
-    const auto words = [](const char *text) { return Text::tr(text); };
     QStringList parts{profile == nullptr ? plan.product : profile->title,
                       patternTitle(plan.pattern)};
-    appendCount(parts, plan.nodes.size(), words(QT_TRANSLATE_NOOP("das", "1 node")),
-                words(QT_TRANSLATE_NOOP("das", "%1 nodes")));
-    appendCount(parts, state.errors, words(QT_TRANSLATE_NOOP("das", "1 error")),
-                words(QT_TRANSLATE_NOOP("das", "%1 errors")));
-    appendCount(parts, state.warnings, words(QT_TRANSLATE_NOOP("das", "1 warning")),
-                words(QT_TRANSLATE_NOOP("das", "%1 warnings")));
-    appendCount(parts, state.hints, words(QT_TRANSLATE_NOOP("das", "1 hint")),
-                words(QT_TRANSLATE_NOOP("das", "%1 hints")));
+    appendCount(parts, plan.nodes.size(), Text::tr("1 node"), Text::tr("%1 nodes"));
+    appendCount(parts, state.errors, Text::tr("1 error"), Text::tr("%1 errors"));
+    appendCount(parts, state.warnings, Text::tr("1 warning"), Text::tr("%1 warnings"));
+    appendCount(parts, state.hints, Text::tr("1 hint"), Text::tr("%1 hints"));
     parts.removeAll(QString());
     return {planName, parts.join(", "_L1)};
 }
@@ -65,26 +60,14 @@ DiagramPage diagramPage(const TopologyDiagram &diagram, const SvgTitle &title)
     page.origin = {kMargin, kMargin + kTitleHeight};
     page.scale = std::min({kMaxScale, room.width() / diagram.bounds.width(),
                            room.height() / diagram.bounds.height()});
+    constexpr TextStyle kName{20, true};
+    constexpr TextStyle kAbout{12, false, ColourRole::Secondary};
+    const QString name = elidedMiddle(drawable(title.name), nameWidth, 20, true);
+    const QString summary = elidedMiddle(drawable(title.summary), room.width(), 12);
     page.title = {
-        {elidedMiddle(drawable(title.name), nameWidth, 20, true),
-         {kMargin, kMargin + 20},
-         TextAnchor::Left,
-         20,
-         true,
-         ColourRole::Text},
-        {elidedMiddle(drawable(title.summary), room.width(), 12),
-         {kMargin, kMargin + 41},
-         TextAnchor::Left,
-         12,
-         false,
-         ColourRole::Secondary},
-        {origin,
-         {kDiagramPageSize.width() - kMargin, kMargin + 17},
-         TextAnchor::Right,
-         12,
-         false,
-         ColourRole::Secondary},
-    };
+        {name, {kMargin, kMargin + 20}, TextAnchor::Left, kName},
+        {summary, {kMargin, kMargin + 41}, TextAnchor::Left, kAbout},
+        {origin, {kDiagramPageSize.width() - kMargin, kMargin + 17}, TextAnchor::Right, kAbout}};
     return page;
 }
 

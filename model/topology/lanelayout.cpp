@@ -25,35 +25,23 @@ constexpr TextStyle kCount{13, false, ColourRole::Secondary};
 constexpr TextStyle kLine{11, false, ColourRole::Secondary};
 constexpr TextStyle kIssue{11, false, ColourRole::Text};
 
-ColourRole tintOf(Roles roles)
-{
-    if (roles == Role::Receiver)
-        return ColourRole::ReceiverLane;
-    if (roles == Role::Analyzer)
-        return ColourRole::AnalyzerLane;
-    if (roles == Role::Indexer)
-        return ColourRole::IndexerLane;
-    if (roles == Role::Dashboard)
-        return ColourRole::DashboardLane;
-    return ColourRole::MixedLane;
-}
-
 qreal countWidth(qsizetype count)
 {
     return count > 1 ? textWidth(QString::number(count), kCount.pixelSize) + 8 : 0;
 }
 
-void addHead(TopologyDiagram &diagram, const LaneContent &lane, const QRectF &rect, qreal top)
+void addHead(TopologyDiagram &diagram, const TopologyLane &lane, qreal top)
 {
+    const QRectF &rect = lane.rect;
     const qreal x = rect.left() + kPaddingX;
     const qreal right = rect.left() + kHeadWidth - kCountRight;
     qreal y = top;
-    if (lane.count > 1)
-        addText(diagram, lane.boxId, QString::number(lane.count),
+    if (lane.cards.size() > 1)
+        addText(diagram, lane.boxId, QString::number(lane.cards.size()),
                 {{right, y + kTitleLine / 2}, right - x, TextAnchor::Right}, kCount);
     for (const QString &line : lane.titleLines) {
         addText(diagram, lane.boxId, line,
-                {{x, y + kTitleLine / 2}, right - x - countWidth(lane.count)}, kTitle);
+                {{x, y + kTitleLine / 2}, right - x - countWidth(lane.cards.size())}, kTitle);
         y += kTitleLine;
     }
     y += kHeadGap;
@@ -65,7 +53,7 @@ void addHead(TopologyDiagram &diagram, const LaneContent &lane, const QRectF &re
 }
 
 /// Icon, id and address of the first issues, and how many more there are.
-void addIssues(TopologyDiagram &diagram, const LaneContent &lane, const QRectF &line)
+void addIssues(TopologyDiagram &diagram, const TopologyLane &lane, const QRectF &line)
 {
     constexpr qreal kIcon = 13;
     constexpr qreal kTextX = 18;
@@ -75,7 +63,7 @@ void addIssues(TopologyDiagram &diagram, const LaneContent &lane, const QRectF &
     qreal x = line.left();
     for (qsizetype i = 0; i < all; ++i) {
         const QString rest = Text::tr("and %1 more").arg(QString::number(all - i));
-        const NodeCard &card = lane.cards[lane.issues[i]];
+        const NodeCard &card = lane.issues[i];
         const QString text = drawable(card.node.id + u"  "_s + card.node.ip);
         const qreal width = kTextX + textWidth(text, kIssue.pixelSize) + kBetween;
         const qreal needed = width + (i + 1 < all ? textWidth(rest, kIssue.pixelSize) : -kBetween);
@@ -89,72 +77,36 @@ void addIssues(TopologyDiagram &diagram, const LaneContent &lane, const QRectF &
     }
 }
 
-LaneContent contentOf(const TopologyLane &lane, const ClusterPlan &plan, Density density)
+qsizetype rowsOf(const TopologyLane &lane, qsizetype columns)
 {
-    LaneContent content;
-    content.boxId = lane.boxId;
-    content.roles = lane.roles;
-    content.density = density;
-    content.count = static_cast<int>(lane.nodes.size());
-    const qreal titleWidth = kHeadWidth - kPaddingX - kCountRight - countWidth(content.count);
-    content.titleLines =
-        brokenLines(lane.title.split(u' '), titleWidth, kTitle.pixelSize, kTitle.bold);
-    if (density == Density::Tile)
-        content.lines = rangeLines(plan, lane);
-    content.lines += lane.lines;
-    return content;
+    return (lane.cards.size() + columns - 1) / columns;
+}
+
+qreal headHeight(const TopologyLane &lane)
+{
+    return kTitleLine * static_cast<qreal>(lane.titleLines.size()) + kHeadGap +
+           kHeadLine * static_cast<qreal>(lane.lines.size());
 }
 
 } // namespace
 
-bool LaneContent::hasOrphan(qsizetype columns) const
+QStringList brokenTitle(const TopologyLane &lane)
 {
-    return rows(columns) > 1 && cards.size() - (rows(columns) - 1) * columns == 1;
+    const qreal width = kHeadWidth - kPaddingX - kCountRight - countWidth(lane.cards.size());
+    return brokenLines(lane.title.split(u' '), width, kTitle.pixelSize, kTitle.bold);
 }
 
-qreal LaneContent::headHeight() const
+bool hasOrphan(const TopologyLane &lane, qsizetype columns)
 {
-    return kTitleLine * static_cast<qreal>(titleLines.size()) + kHeadGap +
-           kHeadLine * static_cast<qreal>(lines.size());
+    const qsizetype rows = rowsOf(lane, columns);
+    return rows > 1 && lane.cards.size() - (rows - 1) * columns == 1;
 }
 
-qreal LaneContent::height(qsizetype columns) const
+qreal laneHeight(const TopologyLane &lane, qsizetype columns)
 {
-    const qreal cardsHeight = cardSize(density).down(rows(columns)) + 2 * kPaddingY +
-                              (issues.isEmpty() ? 0 : kIssuesLine);
-    return std::max(cardsHeight, headHeight() + kTitleLine);
-}
-
-QList<LaneContent> laneContents(const ClusterPlan &plan, const ProductProfile *profile,
-                                const TopologyState &state)
-{
-    const QList<QList<EffectivePort>> ports = portsOfNodes(plan, profile);
-    const QStringList boxIds = nodeBoxIds(plan);
-    const Density density = densityFor(plan.nodes.size());
-    const bool hasRepository = plan.deploymentSync.kind == SyncKind::Svn;
-    const bool areAlike =
-        profile != nullptr && std::ranges::all_of(plan.nodes, [&plan](const NodePlan &node) {
-            return node.portOffset == plan.nodes.first().portOffset;
-        });
-    QList<LaneContent> contents;
-    for (const TopologyLane &lane : topologyLanes(plan, ports)) {
-        LaneContent content = contentOf(lane, plan, density);
-        for (const int i : lane.nodes) {
-            const NodePlan &node = plan.nodes[i];
-            const bool commits = hasRepository && !node.id.isEmpty() &&
-                                 node.id == plan.deploymentSync.autoCommitNode;
-            const ElementState element = state.element(boxIds[i]);
-            const bool isIssue = element.mark == Mark::Error || element.mark == Mark::Warning;
-            if (density == Density::Tile && isIssue)
-                content.issues.append(static_cast<int>(content.cards.size()));
-            content.cards.append(
-                {node, i, boxIds[i], element, httpsPort(ports[i]), commits, areAlike});
-        }
-        std::ranges::stable_sort(content.issues, std::ranges::greater(),
-                                 [&content](int card) { return content.cards[card].state.mark; });
-        contents.append(content);
-    }
-    return contents;
+    const qreal cardsHeight = cardSize(lane.density).down(rowsOf(lane, columns)) + 2 * kPaddingY +
+                              (lane.issues.isEmpty() ? 0 : kIssuesLine);
+    return std::max(cardsHeight, headHeight(lane) + kTitleLine);
 }
 
 qreal laneWidth(Density density, qsizetype columns)
@@ -162,26 +114,23 @@ qreal laneWidth(Density density, qsizetype columns)
     return kHeadWidth + cardSize(density).across(columns) + kPaddingX;
 }
 
-void addLane(TopologyDiagram &diagram, const LaneContent &lane, const QRectF &rect,
-             qsizetype columns)
+void addLane(TopologyDiagram &diagram, const TopologyLane &lane, qsizetype columns)
 {
-    DiagramBox box;
-    box.id = lane.boxId;
-    box.kind = BoxKind::Lane;
-    box.where = u"nodes"_s;
-    box.rect = rect;
-    box.radius = 5;
-    box.fill = tintOf(lane.roles);
-    box.toolTip = lane.titleLines.join(u' ');
-    diagram.boxes.append(box);
-
+    const QRectF &rect = lane.rect;
+    diagram.boxes.append({.id = lane.boxId,
+                          .kind = BoxKind::Lane,
+                          .where = u"nodes"_s,
+                          .rect = rect,
+                          .radius = 5,
+                          .fill = lookOf(lane.roles).lane,
+                          .toolTip = lane.titleLines.join(u' ')});
     const CardSize card = cardSize(lane.density);
-    const qsizetype rows = lane.rows(columns);
+    const qsizetype rows = rowsOf(lane, columns);
     const bool isCentred = rows == 1 && lane.density != Density::Tile;
     const auto topOf = [&](qreal height) {
         return isCentred ? rect.center().y() - height / 2 : rect.top() + kPaddingY;
     };
-    addHead(diagram, lane, rect, topOf(lane.headHeight()));
+    addHead(diagram, lane, topOf(headHeight(lane)));
     const QPointF origin(rect.left() + kHeadWidth, topOf(card.down(rows)));
     for (qsizetype i = 0; i < lane.cards.size(); ++i) {
         const QPointF offset(card.across(i % columns + 1) - card.size.width(),

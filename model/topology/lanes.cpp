@@ -14,36 +14,6 @@ constexpr Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Ro
 /// The lanes of one role, in the order of start (facts: clustering, order of start).
 constexpr std::array kStartOrder{Role::Receiver, Role::Analyzer, Role::Indexer, Role::Dashboard};
 
-QString singular(Role role)
-{
-    switch (role) {
-    case Role::Receiver:
-        return Text::tr("Receiver");
-    case Role::Indexer:
-        return Text::tr("Indexer");
-    case Role::Analyzer:
-        return Text::tr("Analyzer");
-    case Role::Dashboard:
-        return Text::tr("Dashboard");
-    }
-    return {};
-}
-
-QString plural(Role role)
-{
-    switch (role) {
-    case Role::Receiver:
-        return Text::tr("Receivers");
-    case Role::Indexer:
-        return Text::tr("Indexers");
-    case Role::Analyzer:
-        return Text::tr("Analyzers");
-    case Role::Dashboard:
-        return Text::tr("Dashboards");
-    }
-    return {};
-}
-
 /// Lanes of one role first, in the order of start; then mixed ones, those with the earliest role
 /// first; nodes without a role last.
 int orderOf(Roles roles)
@@ -63,10 +33,10 @@ QString titleOf(Roles roles, qsizetype nodes)
     if (each.isEmpty())
         return Text::tr("No role");
     if (each.size() == 1 && nodes > 1)
-        return plural(each.first());
+        return Text::tr(lookOf(roles).plural);
     QStringList names;
     for (const Role role : each)
-        names.append(singular(role));
+        names.append(Text::tr(lookOf(role).singular));
     return names.join(" + "_L1);
 }
 
@@ -87,24 +57,16 @@ constexpr std::array kPortLines{
              {"spark.master.ui"_L1, "spark.ui"_L1}},
     PortLine{Role::Dashboard, QT_TRANSLATE_NOOP("das", "Users: HTTPS %1"), {"https"_L1, {}}}};
 
-int portOf(const QList<EffectivePort> &ports, QLatin1StringView id)
-{
-    const auto found = std::ranges::find(ports, id, &EffectivePort::id);
-    return found == ports.end() ? 0 : found->number;
-}
-
 /// The port of that id if all nodes of the lane have the same; 0 if one has none, -1 if they
 /// differ.
-int sharedPort(const TopologyLane &lane, const QList<QList<EffectivePort>> &ports,
-               QLatin1StringView id)
+int sharedPort(const TopologyLane &lane, QLatin1StringView id)
 {
-    const int first = portOf(ports[lane.nodes.first()], id);
-    const bool isShared =
-        std::ranges::all_of(lane.nodes, [&](int node) { return portOf(ports[node], id) == first; });
-    return isShared ? first : -1;
+    const int first = lane.cards.first().port(id);
+    const auto isSame = [&](const NodeCard &card) { return card.port(id) == first; };
+    return std::ranges::all_of(lane.cards, isSame) ? first : -1;
 }
 
-QStringList portLines(const TopologyLane &lane, const QList<QList<EffectivePort>> &ports)
+QStringList portLines(const TopologyLane &lane)
 {
     QStringList lines;
     bool differs = false;
@@ -113,7 +75,7 @@ QStringList portLines(const TopologyLane &lane, const QList<QList<EffectivePort>
             continue;
         QStringList numbers;
         for (const QLatin1StringView id : line.ids) {
-            const int port = id.isEmpty() ? 0 : sharedPort(lane, ports, id);
+            const int port = id.isEmpty() ? 0 : sharedPort(lane, id);
             differs = differs || port < 0;
             if (port > 0)
                 numbers.append(QString::number(port));
@@ -123,7 +85,7 @@ QStringList portLines(const TopologyLane &lane, const QList<QList<EffectivePort>
     }
     if (differs)
         lines.append(Text::tr("Port offsets differ"));
-    else if (lines.isEmpty() && lane.roles && !ports[lane.nodes.first()].isEmpty())
+    else if (lines.isEmpty() && lane.roles && !lane.cards.first().ports.isEmpty())
         lines.append(Text::tr("No additional ports"));
     return lines;
 }
@@ -145,34 +107,48 @@ QString range(const QString &first, const QString &last)
         .arg(first, endsInNumber ? last.sliced(common) : last);
 }
 
+/// Tiles are too small for names: the lane says their range, and which of them have an issue.
+void nameTiles(TopologyLane &lane)
+{
+    const NodePlan &first = lane.cards.first().node;
+    const NodePlan &last = lane.cards.last().node;
+    lane.lines = {range(first.id, last.id), range(first.ip, last.ip)};
+    for (const Mark mark : {Mark::Error, Mark::Warning})
+        std::ranges::copy_if(lane.cards, std::back_inserter(lane.issues),
+                             [mark](const NodeCard &card) { return card.state.mark == mark; });
+}
+
 } // namespace
 
-QList<TopologyLane> topologyLanes(const ClusterPlan &plan, const QList<QList<EffectivePort>> &ports)
+QList<TopologyLane> topologyLanes(const ClusterPlan &plan, const ProductProfile *profile,
+                                  const TopologyState &state)
 {
+    const QList<QList<EffectivePort>> ports = portsOfNodes(plan, profile);
+    const QStringList boxIds = nodeBoxIds(plan);
+    const bool hasRepository = plan.deploymentSync.kind == SyncKind::Svn;
+    const bool areAlike =
+        profile != nullptr && std::ranges::all_of(plan.nodes, [&plan](const NodePlan &node) {
+            return node.portOffset == plan.nodes.first().portOffset;
+        });
     QMap<int, TopologyLane> lanes;
-    for (int i = 0; i < plan.nodes.size(); ++i) {
-        TopologyLane &lane = lanes[orderOf(plan.nodes[i].roles)];
-        lane.roles = plan.nodes[i].roles;
-        lane.nodes.append(i);
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const NodePlan &node = plan.nodes[i];
+        const bool commits =
+            hasRepository && !node.id.isEmpty() && node.id == plan.deploymentSync.autoCommitNode;
+        lanes[orderOf(node.roles)].cards.append({node, u"nodes/%1"_s.arg(i), boxIds[i],
+                                                 state.element(boxIds[i]), ports[i], commits,
+                                                 areAlike});
     }
     for (TopologyLane &lane : lanes) {
+        lane.roles = lane.cards.first().node.roles;
         lane.boxId = "lane:"_L1 + roleNames(lane.roles).join(u'+');
-        lane.title = titleOf(lane.roles, lane.nodes.size());
-        lane.lines = portLines(lane, ports);
+        lane.title = titleOf(lane.roles, lane.cards.size());
+        lane.density = densityFor(plan.nodes.size());
+        if (lane.density == Density::Tile)
+            nameTiles(lane);
+        lane.lines += portLines(lane);
     }
     return lanes.values();
-}
-
-int httpsPort(const QList<EffectivePort> &ports)
-{
-    return portOf(ports, "https"_L1);
-}
-
-QStringList rangeLines(const ClusterPlan &plan, const TopologyLane &lane)
-{
-    const NodePlan &first = plan.nodes[lane.nodes.first()];
-    const NodePlan &last = plan.nodes[lane.nodes.last()];
-    return {range(first.id, last.id), range(first.ip, last.ip)};
 }
 
 } // namespace das

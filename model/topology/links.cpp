@@ -15,46 +15,41 @@ constexpr qreal kLabelMargin = 12; ///< what stays of the line on each side of i
 constexpr qreal kPatchPadding = 3;
 constexpr TextStyle kLabel{11, false, ColourRole::Text};
 
-bool isUsedByAll(const TopologyService &service, const QList<Roles> &lanes)
+bool isUsedByAll(const TopologyService &service, const QList<TopologyLane> &lanes)
 {
     return std::ranges::all_of(
-        lanes, [&service](Roles roles) { return !roles || (roles & service.users); });
+        lanes, [&service](const TopologyLane &lane) { return service.isUsedBy(lane.roles); });
 }
 
-DiagramLine newLine(const TopologyService &service)
+void addLink(TopologyDiagram &diagram, const TopologyService &service, const QList<QPointF> &points,
+             const QList<QPointF> &dots = {})
 {
-    DiagramLine line;
-    line.id = "link:"_L1 + service.boxId.section(u':', 1);
-    line.dashed = !service.state.reachable;
-    line.colour = line.dashed ? ColourRole::Error : ColourRole::Link;
-    return line;
+    const bool isCut = !service.state.reachable;
+    diagram.lines.append({.id = "link:"_L1 + service.boxId.section(u':', 1),
+                          .points = points,
+                          .dots = dots,
+                          .colour = isCut ? ColourRole::Error : ColourRole::Link,
+                          .dashed = isCut});
 }
 
 /// The bus: a tap from each lane that uses the service, the line that collects them, and one line
 /// to the box.
-void addBus(TopologyDiagram &diagram, const LinkEnds &ends, qsizetype service, qreal x)
+void addBus(TopologyDiagram &diagram, const QList<TopologyLane> &lanes,
+            const TopologyService &service, qreal x)
 {
-    const TopologyService &target = ends.services[service];
-    const QRectF box = ends.serviceRects[service];
-    qreal top = box.center().y();
-    qreal bottom = top;
-    for (const LaneEnd &lane : ends.lanes) {
-        if (lane.roles && !(lane.roles & target.users))
+    const qreal y = service.rect.center().y();
+    qreal top = y;
+    qreal bottom = y;
+    for (const TopologyLane &lane : lanes) {
+        if (!service.isUsedBy(lane.roles))
             continue;
         const QPointF start(lane.rect.right(), lane.rect.center().y());
-        DiagramLine tap = newLine(target);
-        tap.points = {start, {x, start.y()}};
-        tap.dots = {start};
-        diagram.lines.append(tap);
+        addLink(diagram, service, {start, {x, start.y()}}, {start});
         top = std::min(top, start.y());
         bottom = std::max(bottom, start.y());
     }
-    DiagramLine collector = newLine(target);
-    collector.points = {{x, top}, {x, bottom}};
-    diagram.lines.append(collector);
-    DiagramLine line = newLine(target);
-    line.points = {{x, box.center().y()}, {box.left(), box.center().y()}};
-    diagram.lines.append(line);
+    addLink(diagram, service, {{x, top}, {x, bottom}});
+    addLink(diagram, service, {{x, y}, {service.rect.left(), y}});
 }
 
 void addLabel(TopologyDiagram &diagram, const TopologyService &service, qreal left, QPointF end)
@@ -71,7 +66,7 @@ void addLabel(TopologyDiagram &diagram, const TopologyService &service, qreal le
                          kLabel.pixelSize * 1.4);
 }
 
-qsizetype busCount(const QList<TopologyService> &services, const QList<Roles> &lanes)
+qsizetype busCount(const QList<TopologyService> &services, const QList<TopologyLane> &lanes)
 {
     return std::ranges::count_if(services, [&lanes](const TopologyService &service) {
         return !isUsedByAll(service, lanes);
@@ -80,31 +75,26 @@ qsizetype busCount(const QList<TopologyService> &services, const QList<Roles> &l
 
 } // namespace
 
-qreal linkGap(const QList<TopologyService> &services, const QList<Roles> &lanes)
+qreal linkGap(const QList<TopologyService> &services, const QList<TopologyLane> &lanes)
 {
     return kGap +
            kBusStep * static_cast<qreal>(std::max(qsizetype(0), busCount(services, lanes) - 1));
 }
 
-void addLinks(TopologyDiagram &diagram, const LinkEnds &ends)
+void addLinks(TopologyDiagram &diagram, const QRectF &frame, const QList<TopologyLane> &lanes,
+              const QList<TopologyService> &services)
 {
-    QList<Roles> lanes;
-    for (const LaneEnd &lane : ends.lanes)
-        lanes.append(lane.roles);
     const qreal labelLeft =
-        ends.frame.right() + kBusStep * static_cast<qreal>(busCount(ends.services, lanes));
-    qreal busX = ends.frame.right();
-    for (qsizetype i = 0; i < ends.services.size(); ++i) {
-        const TopologyService &service = ends.services[i];
-        const QPointF end(ends.serviceRects[i].left(), ends.serviceRects[i].center().y());
+        frame.right() + kBusStep * static_cast<qreal>(busCount(services, lanes));
+    qreal busX = frame.right();
+    for (const TopologyService &service : services) {
+        const QPointF end(service.rect.left(), service.rect.center().y());
         if (isUsedByAll(service, lanes)) {
-            DiagramLine line = newLine(service);
-            line.points = {{ends.frame.right(), end.y()}, end};
-            line.dots = {line.points.first()};
-            diagram.lines.append(line);
+            const QPointF start(frame.right(), end.y());
+            addLink(diagram, service, {start, end}, {start});
         } else {
             busX += kBusStep;
-            addBus(diagram, ends, i, busX);
+            addBus(diagram, lanes, service, busX);
         }
         addLabel(diagram, service, labelLeft, end);
     }

@@ -18,8 +18,7 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
     if (shown.isEmpty())
         return;
     const QPointF baseline = place.middle + QPointF(0, style.pixelSize * kBaselineBelowMiddle);
-    diagram.texts.append({shown, baseline, place.anchor, style.pixelSize, style.bold, style.colour,
-                          boxId, QRectF()});
+    diagram.texts.append({shown, baseline, place.anchor, style, boxId});
 }
 
 void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name,
@@ -28,20 +27,31 @@ void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name
     diagram.icons.append({name, rect, colour, boxId});
 }
 
-void addMark(TopologyDiagram &diagram, const QString &boxId, Mark mark, const QRectF &rect)
+QString markIcon(Mark mark)
 {
     switch (mark) {
     case Mark::None:
-        return;
+        break;
     case Mark::Untested:
-        return addIcon(diagram, boxId, u"todo"_s, rect, ColourRole::Secondary);
+        return u"todo"_s;
     case Mark::Passed:
-        return addIcon(diagram, boxId, u"ok"_s, rect, ColourRole::Passed);
+        return u"ok"_s;
     case Mark::Warning:
-        return addIcon(diagram, boxId, u"warning"_s, rect, ColourRole::Warning);
+        return u"warning"_s;
     case Mark::Error:
-        return addIcon(diagram, boxId, u"error"_s, rect, ColourRole::Error);
+        return u"error"_s;
     }
+    return {};
+}
+
+void addMark(TopologyDiagram &diagram, const QString &boxId, Mark mark, const QRectF &rect)
+{
+    const ColourRole colour = mark == Mark::Passed    ? ColourRole::Passed
+                              : mark == Mark::Warning ? ColourRole::Warning
+                              : mark == Mark::Error   ? ColourRole::Error
+                                                      : ColourRole::Secondary;
+    if (mark != Mark::None)
+        addIcon(diagram, boxId, markIcon(mark), rect, colour);
 }
 
 void colourBox(DiagramBox &box, Mark mark, ColourRole usualEdge)

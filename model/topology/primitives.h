@@ -5,12 +5,6 @@
 
 namespace das {
 
-struct TextStyle {
-    qreal pixelSize = 12;
-    bool bold = false;
-    ColourRole colour = ColourRole::Text;
-};
-
 /// Where a text stands: its anchor on the line through the middle of its letters, and what it may
 /// take.
 struct TextPlace {
@@ -26,6 +20,9 @@ void addText(TopologyDiagram &diagram, const QString &boxId, const QString &text
 /// Adds an icon.
 void addIcon(TopologyDiagram &diagram, const QString &boxId, const QString &name,
              const QRectF &rect, ColourRole colour = ColourRole::Secondary);
+
+/// The name of the icon of a state; empty for Mark::None.
+QString markIcon(Mark mark);
 
 /// Adds the icon of a state; nothing for Mark::None.
 void addMark(TopologyDiagram &diagram, const QString &boxId, Mark mark, const QRectF &rect);

@@ -57,37 +57,15 @@ void addChips(TopologyDiagram &diagram, const TopologyService &service, const QR
                 {middleLeft(shown), share}, kChip);
 }
 
-} // namespace
-
-qreal leastServicesHeight(qsizetype services)
+void addService(TopologyDiagram &diagram, const TopologyService &service)
 {
-    return static_cast<qreal>(services) * (kServiceSize.height() + kLeastGap) - kLeastGap;
-}
-
-QList<QRectF> placeServices(qsizetype services, qreal x, qreal height)
-{
-    const auto count = static_cast<qreal>(services);
-    const qreal boxes = count * kServiceSize.height();
-    const qreal gap =
-        services > 1 ? std::clamp((height - boxes) / (count - 1), kLeastGap, kMaxGap) : 0;
-    qreal y = (height - boxes - gap * (count - 1)) / 2;
-    QList<QRectF> rects;
-    for (qsizetype i = 0; i < services; ++i) {
-        rects.append(QRectF(QPointF(x, y), kServiceSize));
-        y += kServiceSize.height() + gap;
-    }
-    return rects;
-}
-
-void addService(TopologyDiagram &diagram, const TopologyService &service, const QRectF &rect)
-{
-    DiagramBox box;
-    box.id = service.boxId;
-    box.kind = BoxKind::Service;
-    box.where = service.where;
-    box.rect = rect;
-    box.radius = 4;
-    box.toolTip = toolTip(service);
+    const QRectF &rect = service.rect;
+    DiagramBox box{.id = service.boxId,
+                   .kind = BoxKind::Service,
+                   .where = service.where,
+                   .rect = rect,
+                   .radius = 4,
+                   .toolTip = toolTip(service)};
     colourBox(box, service.state.mark, ColourRole::Edge);
     diagram.boxes.append(box);
 
@@ -106,6 +84,27 @@ void addService(TopologyDiagram &diagram, const TopologyService &service, const 
                 {12, false, ColourRole::Secondary});
     else
         addChips(diagram, service, rect);
+}
+
+} // namespace
+
+qreal leastServicesHeight(qsizetype services)
+{
+    return static_cast<qreal>(services) * (kServiceSize.height() + kLeastGap) - kLeastGap;
+}
+
+void addServices(TopologyDiagram &diagram, QList<TopologyService> &services, qreal x, qreal height)
+{
+    const auto count = static_cast<qreal>(services.size());
+    const qreal boxes = count * kServiceSize.height();
+    const qreal gap =
+        count > 1 ? std::clamp((height - boxes) / (count - 1), kLeastGap, kMaxGap) : 0;
+    qreal y = (height - boxes - gap * (count - 1)) / 2;
+    for (TopologyService &service : services) {
+        service.rect = QRectF(QPointF(x, y), kServiceSize);
+        addService(diagram, service);
+        y += kServiceSize.height() + gap;
+    }
 }
 
 } // namespace das

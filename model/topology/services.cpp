@@ -8,15 +8,22 @@
 #include <QUrl>
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
 namespace {
 
-QString named(const QString &name, const ElementState &state)
+/// With what is known about it, and its version behind its name.
+TopologyService newService(const QString &boxId, const QString &where, const QString &icon,
+                           const QString &name, const TopologyState &state)
 {
-    return state.version.isEmpty() ? name : name + u' ' + state.version;
+    TopologyService service;
+    service.boxId = boxId;
+    service.where = where;
+    service.icon = icon;
+    service.state = state.element(boxId);
+    service.title = service.state.version.isEmpty() ? name : name + u' ' + service.state.version;
+    return service;
 }
 
 /// "JDBC 3306", or the protocol alone where no port is known.
@@ -50,18 +57,27 @@ QStringList withoutSharedDomain(QStringList names)
     return names;
 }
 
+/// How many databases the cluster has on the database server.
+int databaseCount(const ClusterPlan &plan)
+{
+    QSet<QString> databases;
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        if (shared.counts(plan) && (plan.databases.*shared.member).isPlanned())
+            databases.insert(jdbcUrl(plan, plan.databases.*shared.member));
+    }
+    for (const NodePlan &node : plan.nodes)
+        if (!node.database.isEmpty() && !plan.databases.local.isEmbedded)
+            databases.insert(jdbcUrl(plan, node));
+    return static_cast<int>(databases.size());
+}
+
 /// `plan`: as that server sees it.
 TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
                                const TopologyState &state)
 {
-    TopologyService service;
-    service.boxId = boxId;
-    service.where = u"connections"_s;
-    service.icon = u"database"_s;
-    service.state = state.element(service.boxId);
-    service.title = named(service.state.product.isEmpty() ? serverTitle(plan, plan.connection())
-                                                          : service.state.product,
-                          service.state);
+    const QString product = state.element(boxId).product;
+    const QString name = product.isEmpty() ? serverTitle(plan, plan.connection()) : product;
+    TopologyService service = newService(boxId, u"connections"_s, u"database"_s, name, state);
     service.host = plan.connection().host;
     const int databases = databaseCount(plan);
     service.detail = databases == 1 ? Text::tr("1 database")
@@ -72,12 +88,8 @@ TopologyService databaseServer(const ClusterPlan &plan, const QString &boxId,
 
 TopologyService hBase(const ClusterPlan &plan, const TopologyState &state)
 {
-    TopologyService service;
-    service.boxId = kHBaseBox;
-    service.where = u"eventStore"_s;
-    service.icon = u"quorum"_s;
-    service.state = state.element(service.boxId);
-    service.title = named(u"HBase"_s, service.state);
+    TopologyService service =
+        newService(kHBaseBox, u"eventStore"_s, u"quorum"_s, u"HBase"_s, state);
     service.host = plan.eventStore.hbaseMaster.section(u':', 0, 0);
     service.link = linkLabel(u"ZooKeeper"_s, plan.eventStore.zookeeperPort);
     const QStringList &members = plan.eventStore.zookeeperQuorum;
@@ -91,57 +103,36 @@ TopologyService hBase(const ClusterPlan &plan, const TopologyState &state)
 TopologyService hdfs(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.eventStore.hdfs);
-    TopologyService service;
-    service.boxId = kHdfsBox;
-    service.where = u"eventStore/hdfs"_s;
-    service.icon = u"disks"_s;
-    service.state = state.element(service.boxId);
-    service.title = named(u"HDFS"_s, service.state);
+    TopologyService service =
+        newService(kHdfsBox, u"eventStore/hdfs"_s, u"disks"_s, u"HDFS"_s, state);
     service.host = url.host();
     service.link = linkLabel(u"RPC"_s, url.port());
     return service;
 }
 
-struct Scheme {
-    QLatin1StringView scheme;
-    QLatin1StringView protocol;
-    int port; ///< where the URL names none
-};
-constexpr std::array kSchemes{Scheme{"http"_L1, "HTTP"_L1, 80}, Scheme{"https"_L1, "HTTPS"_L1, 443},
-                              Scheme{"svn"_L1, "SVN"_L1, 3690}, Scheme{"svn+ssh"_L1, "SSH"_L1, 22}};
+/// With the port of the protocol where the URL names none.
+QString subversionLink(const QUrl &url)
+{
+    static const QMap<QString, int> ports{{u"http"_s, 80}, {u"https"_s, 443}, {u"svn"_s, 3690}};
+    const QString scheme = url.scheme();
+    if (scheme == "svn+ssh"_L1)
+        return linkLabel(u"SSH"_s, url.port(22));
+    return linkLabel(ports.contains(scheme) ? scheme.toUpper() : scheme,
+                     url.port(ports.value(scheme)));
+}
 
 TopologyService subversion(const ClusterPlan &plan, const TopologyState &state)
 {
     const QUrl url(plan.deploymentSync.url);
-    TopologyService service;
-    service.boxId = kSubversionBox;
-    service.where = u"deploymentSync"_s;
-    service.icon = u"branch"_s;
-    service.state = state.element(service.boxId);
-    service.title = named(u"Subversion"_s, service.state);
+    TopologyService service =
+        newService(kSubversionBox, u"deploymentSync"_s, u"branch"_s, u"Subversion"_s, state);
     service.host = url.host();
     service.detail = url.path().section(u'/', -1, -1, QString::SectionSkipEmpty);
-    const auto *known = std::ranges::find_if(
-        kSchemes, [&url](const Scheme &scheme) { return scheme.scheme == url.scheme(); });
-    service.link = known == kSchemes.end() ? linkLabel(url.scheme(), url.port())
-                                           : linkLabel(known->protocol, url.port(known->port));
+    service.link = subversionLink(url);
     return service;
 }
 
 } // namespace
-
-int databaseCount(const ClusterPlan &plan)
-{
-    QSet<QString> databases;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.counts(plan) && (plan.databases.*shared.member).isPlanned())
-            databases.insert(jdbcUrl(plan, plan.databases.*shared.member));
-    }
-    for (const NodePlan &node : plan.nodes)
-        if (!node.database.isEmpty() && !plan.databases.local.isEmbedded)
-            databases.insert(jdbcUrl(plan, node));
-    return static_cast<int>(databases.size());
-}
 
 QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductProfile *profile,
                                         const TopologyState &state)

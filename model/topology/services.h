@@ -3,6 +3,8 @@
 #include "profile/productprofile.h"
 #include "topology/topologystate.h"
 
+#include <QRectF>
+
 namespace das {
 
 /// A member of the ZooKeeper quorum as a chip of the HBase box.
@@ -23,6 +25,9 @@ struct TopologyService {
     QList<ServiceChip> chips;
     Roles users = Roles::fromInt(15); ///< nodes with any of these roles connect to it
     ElementState state;
+    QRectF rect; ///< where the layout puts it
+
+    bool isUsedBy(Roles roles) const { return !roles || (roles & users); }
 };
 
 /// The services of the plan in the order databases, HBase, HDFS, Subversion. Every node uses all of
@@ -31,8 +36,5 @@ struct TopologyService {
 /// repository.
 QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductProfile *profile,
                                         const TopologyState &state);
-
-/// How many databases the cluster has on the database server.
-int databaseCount(const ClusterPlan &plan);
 
 } // namespace das

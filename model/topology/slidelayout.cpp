@@ -28,7 +28,7 @@ void addGroup(TopologyDiagram &slide, const QRectF &rect, ColourRole fill, const
     slide.description += QStringList(QStringList(title) + lines).join(u", "_s) + u". "_s;
     if (lines.size() > kLines)
         lines = lines.first(kLines - 1) << u'+' + QString::number(lines.size() - kLines + 1);
-    slide.boxes.append({title, BoxKind::Lane, {}, rect, 10, fill, ColourRole::Edge, 1, {}, {}});
+    slide.boxes.append({title, BoxKind::Lane, {}, rect, 10, fill, ColourRole::Edge});
     TextPlace place{rect.center() - QPointF(0, kLeading * qreal(lines.size()) / 2),
                     rect.width() - 8, TextAnchor::Middle};
     addText(slide, title, title, place, {lines.isEmpty() ? 13.0 : 17.0, true});
@@ -81,16 +81,7 @@ TopologyDiagram layoutSlide(const QString &title, const ClusterPlan &plan,
 {
     TopologyDiagram slide;
     slide.bounds = kSlide;
-    slide.boxes.append({u"frame"_s,
-                        BoxKind::Frame,
-                        {},
-                        kSlide,
-                        0,
-                        ColourRole::Canvas,
-                        ColourRole::None,
-                        0,
-                        {},
-                        {}});
+    slide.boxes.append({.id = u"frame"_s, .kind = BoxKind::Frame, .rect = kSlide, .edgeWidth = 0});
     const qreal room = kSlide.width() - 2 * kSlideMargin;
     addText(slide, {}, title, {{kSlideMargin, 50}, room}, {28, true});
     addText(slide, {}, profile == nullptr ? plan.product : profile->title,

@@ -15,28 +15,32 @@ enum class BoxKind : quint8 { Frame, Lane, Node, Service };
 struct DiagramBox {
     QString id; ///< "frame", "lane:receiver", "node:receiver1", "service:hbase"; unique, stable
     BoxKind kind = BoxKind::Node;
-    QString where; ///< key of the plan file that it shows: "nodes/0", "eventStore"; may be empty
+    QString where = {}; ///< key of the plan file that it shows, if any: "nodes/0", "eventStore"
     QRectF rect;
     qreal radius = 0;
     ColourRole fill = ColourRole::Canvas;
     ColourRole edge = ColourRole::None;
     qreal edgeWidth = 1;
-    QList<ColourRole> stripe; ///< bands along the left edge, kStripeWidth wide, from top to bottom
-    QString toolTip;          ///< the texts of the box in full
+    QList<ColourRole> stripe = {}; ///< bands along the left edge, kStripeWidth wide, from the top
+    QString toolTip = {};          ///< the texts of the box in full
 };
 
 inline constexpr qreal kStripeWidth = 5;
 
 enum class TextAnchor : quint8 { Left, Middle, Right };
 
+struct TextStyle {
+    qreal pixelSize = 12;
+    bool bold = false; ///< DemiBold
+    ColourRole colour = ColourRole::Text;
+};
+
 /// One line of text, already shortened to what fits.
 struct DiagramText {
     QString text;
     QPointF baseline; ///< of the anchor
     TextAnchor anchor = TextAnchor::Left;
-    qreal pixelSize = 12;
-    bool bold = false; ///< DemiBold
-    ColourRole colour = ColourRole::Text;
+    TextStyle style;
     QString boxId = {}; ///< the box in which it stands; empty: none
     QRectF patch = {};  ///< surface of the canvas painted below the text; may be null
 };

@@ -28,14 +28,13 @@ constexpr TextStyle kLegendText{11, false, ColourRole::Secondary};
 
 struct Content {
     const ClusterPlan &plan;
-    QList<LaneContent> lanes;
+    QList<TopologyLane> lanes;
     QList<TopologyService> services;
-    qreal gap = 0; ///< between frame and services
+    qreal gap = linkGap(services, lanes); ///< between frame and services
 
-    Density density() const { return densityFor(plan.nodes.size()); }
     qreal frameWidth(qsizetype columns) const
     {
-        return laneWidth(density(), columns) + 2 * kFramePadding;
+        return laneWidth(densityFor(plan.nodes.size()), columns) + 2 * kFramePadding;
     }
     qreal width(qsizetype columns) const
     {
@@ -44,8 +43,8 @@ struct Content {
     qreal lanesHeight(qsizetype columns) const
     {
         qreal height = kFrameHead + kFramePadding;
-        for (const LaneContent &lane : lanes)
-            height += lane.height(columns) + kLaneGap;
+        for (const TopologyLane &lane : lanes)
+            height += laneHeight(lane, columns) + kLaneGap;
         return lanes.isEmpty() ? height + kEmptyLane : height - kLaneGap;
     }
     qreal frameHeight(qsizetype columns) const
@@ -59,15 +58,17 @@ struct Content {
 qsizetype columnsFor(const Content &content)
 {
     qsizetype most = 1;
-    for (const LaneContent &lane : content.lanes)
+    for (const TopologyLane &lane : content.lanes)
         most = std::max(most, lane.cards.size());
     // Two nodes of a kind stand side by side: one column would be all lanes and no width.
     qsizetype best = std::min<qsizetype>(2, most);
     qreal least = std::numeric_limits<qreal>::max();
     for (qsizetype columns = best; columns <= most; ++columns) {
         const qreal height = content.frameHeight(columns) + kLegendHeight;
-        const auto orphans = std::ranges::count_if(
-            content.lanes, [columns](const LaneContent &lane) { return lane.hasOrphan(columns); });
+        const auto orphans =
+            std::ranges::count_if(content.lanes, [columns](const TopologyLane &lane) {
+                return hasOrphan(lane, columns);
+            });
         const qreal cost = std::abs(std::log(content.width(columns) / height / kWantedRatio)) +
                            kOrphanCost * static_cast<qreal>(orphans);
         if (cost < least) {
@@ -99,21 +100,20 @@ QString countText(const ClusterPlan &plan)
 void addFrame(TopologyDiagram &diagram, const Content &content, const QRectF &rect)
 {
     const ClusterPlan &plan = content.plan;
-    DiagramBox box;
-    box.id = u"frame"_s;
-    box.kind = BoxKind::Frame;
-    box.where = u"cluster"_s;
-    box.rect = rect;
-    box.radius = 6;
-    box.fill = ColourRole::Frame;
-    box.edge = ColourRole::Edge;
+    const DiagramBox box{.id = u"frame"_s,
+                         .kind = BoxKind::Frame,
+                         .where = u"cluster"_s,
+                         .rect = rect,
+                         .radius = 6,
+                         .fill = ColourRole::Frame,
+                         .edge = ColourRole::Edge};
     diagram.boxes.append(box);
 
     const qreal y = rect.top() + kFrameHead / 2 + 1;
     const qreal width = rect.width() - 2 * kFramePadding;
     QString right = countText(plan);
     if (!content.lanes.isEmpty() && content.lanes.first().cards.first().hasPortsOfAll)
-        right += u", HTTPS %1"_s.arg(content.lanes.first().cards.first().httpsPort);
+        right += u", HTTPS %1"_s.arg(content.lanes.first().cards.first().port("https"_L1));
     const QString left = Text::tr("Cluster %1").arg(plan.cluster.domain).trimmed();
     const qreal rightWidth = textWidth(right, kFrameText.pixelSize);
     addText(diagram, box.id, left,
@@ -123,21 +123,18 @@ void addFrame(TopologyDiagram &diagram, const Content &content, const QRectF &re
 }
 
 /// The lanes one below the other; height to spare is shared out.
-QList<LaneEnd> addLanes(TopologyDiagram &diagram, const Content &content, const QRectF &frame,
-                        qsizetype columns)
+void addLanes(TopologyDiagram &diagram, Content &content, const QRectF &frame, qsizetype columns)
 {
-    QList<LaneEnd> ends;
     const qreal spare = frame.height() - content.lanesHeight(columns);
     const qreal more = spare / std::max<qreal>(1, static_cast<qreal>(content.lanes.size()));
     QRectF rect(frame.left() + kFramePadding, frame.top() + kFrameHead,
                 frame.width() - 2 * kFramePadding, 0);
-    for (const LaneContent &lane : content.lanes) {
-        rect.setHeight(lane.height(columns) + more);
-        addLane(diagram, lane, rect, columns);
-        ends.append({lane.roles, rect});
+    for (TopologyLane &lane : content.lanes) {
+        rect.setHeight(laneHeight(lane, columns) + more);
+        lane.rect = rect;
+        addLane(diagram, lane, columns);
         rect.moveTop(rect.bottom() + kLaneGap);
     }
-    return ends;
 }
 
 /// One line that explains the signs that occur; part of every export. Returns its right end.
@@ -148,49 +145,37 @@ qreal addLegend(TopologyDiagram &diagram, qreal y)
     constexpr qreal kDash = 24;
     constexpr qreal kBetween = 22;
     constexpr qreal kUsual = 0.88; ///< of the measured width: the gaps look more even
-    struct Entry {
-        Mark mark;
-        QString text;
-    };
-    const QList<Entry> marks{{Mark::Passed, Text::tr("connection passed")},
-                             {Mark::Warning, Text::tr("warning")},
-                             {Mark::Error, Text::tr("error")},
-                             {Mark::Untested, Text::tr("not tested")}};
-    const QString commits = Text::tr("commits to Subversion");
-    const QString unreachable = Text::tr("cannot be reached");
     qreal x = 0;
     const auto addWords = [&](const QString &text) {
         const qreal width = textWidth(text, kLegendText.pixelSize);
         addText(diagram, {}, text, {{x, y}, width}, kLegendText);
         x += width * kUsual + kBetween;
     };
-    const auto occurs = [icons = diagram.icons](const QString &name) {
-        return std::ranges::find(icons, name, &DiagramIcon::name) != icons.end();
-    };
-    const auto addEntry = [&](const QString &text) { // of the icon that was just added
-        if (!occurs(diagram.icons.last().name))
-            return diagram.icons.removeLast();
+    const auto addSign = [&](const QString &icon, const QString &text) {
+        const auto used = std::ranges::find(diagram.icons, icon, &DiagramIcon::name);
+        if (used == diagram.icons.end())
+            return;
+        addIcon(diagram, {}, icon, {x, y - kIcon / 2, kIcon, kIcon}, used->colour);
         x += kTextX;
         addWords(text);
     };
-    for (const Entry &entry : marks) {
-        addMark(diagram, {}, entry.mark, {x, y - kIcon / 2, kIcon, kIcon});
-        addEntry(entry.text);
-    }
-    addIcon(diagram, {}, u"commit"_s, {x, y - kIcon / 2, kIcon, kIcon});
-    addEntry(commits);
+    addSign(markIcon(Mark::Passed), Text::tr("connection passed"));
+    addSign(markIcon(Mark::Warning), Text::tr("warning"));
+    addSign(markIcon(Mark::Error), Text::tr("error"));
+    addSign(markIcon(Mark::Untested), Text::tr("not tested"));
+    addSign(u"commit"_s, Text::tr("commits to Subversion"));
     if (std::ranges::none_of(diagram.lines, &DiagramLine::dashed))
         return x - kBetween;
     diagram.lines.append({{}, {{x, y}, {x + kDash, y}}, {}, ColourRole::Error, 1.6, true});
     x += kDash + kTextX - kIcon;
-    addWords(unreachable);
+    addWords(Text::tr("cannot be reached"));
     return x - kBetween;
 }
 
 QString describe(const Content &content)
 {
     QStringList sentences;
-    for (const LaneContent &lane : content.lanes) {
+    for (const TopologyLane &lane : content.lanes) {
         QStringList names;
         for (const NodeCard &card : lane.cards)
             names.append(card.node.id + u' ' + clusterAddress(card.node));
@@ -208,23 +193,18 @@ QString describe(const Content &content)
 TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *profile,
                                const TopologyState &state)
 {
-    Content content{plan, laneContents(plan, profile, state),
+    Content content{plan, topologyLanes(plan, profile, state),
                     topologyServices(plan, profile, state)};
-    QList<Roles> roles;
-    for (const LaneContent &lane : content.lanes)
-        roles.append(lane.roles);
-    content.gap = linkGap(content.services, roles);
+    for (TopologyLane &lane : content.lanes)
+        lane.titleLines = brokenTitle(lane);
 
     TopologyDiagram diagram;
     const qsizetype columns = columnsFor(content);
     const QRectF frame(0, 0, content.frameWidth(columns), content.frameHeight(columns));
     addFrame(diagram, content, frame);
-    LinkEnds ends{frame, addLanes(diagram, content, frame, columns), content.services, {}};
-    ends.serviceRects =
-        placeServices(content.services.size(), frame.right() + content.gap, frame.height());
-    for (qsizetype i = 0; i < content.services.size(); ++i)
-        addService(diagram, content.services[i], ends.serviceRects[i]);
-    addLinks(diagram, ends);
+    addLanes(diagram, content, frame, columns);
+    addServices(diagram, content.services, frame.right() + content.gap, frame.height());
+    addLinks(diagram, frame, content.lanes, content.services);
     const qreal legendRight = addLegend(diagram, frame.bottom() + kLegendMiddle);
     diagram.bounds =
         QRectF(0, 0, std::max(content.width(columns), legendRight), frame.height() + kLegendHeight);

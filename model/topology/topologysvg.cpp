@@ -205,20 +205,13 @@ void SvgWriter::text(const DiagramText &text)
     m_xml.writeStartElement("text"_L1);
     attributes({{"x"_L1, number(text.baseline.x())},
                 {"y"_L1, number(text.baseline.y())},
-                {"font-size"_L1, number(text.pixelSize)},
-                {"fill"_L1, colour(text.colour)}});
-    if (text.bold)
+                {"font-size"_L1, number(text.style.pixelSize)},
+                {"fill"_L1, colour(text.style.colour)}});
+    if (text.style.bold)
         m_xml.writeAttribute("font-weight"_L1, "600"_L1);
-    switch (text.anchor) {
-    case TextAnchor::Left:
-        break;
-    case TextAnchor::Middle:
-        m_xml.writeAttribute("text-anchor"_L1, "middle"_L1);
-        break;
-    case TextAnchor::Right:
-        m_xml.writeAttribute("text-anchor"_L1, "end"_L1);
-        break;
-    }
+    if (text.anchor != TextAnchor::Left)
+        m_xml.writeAttribute("text-anchor"_L1,
+                             text.anchor == TextAnchor::Middle ? "middle"_L1 : "end"_L1);
     m_xml.writeCharacters(text.text);
     m_xml.writeEndElement();
 }

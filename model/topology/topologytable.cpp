@@ -48,7 +48,7 @@ QString servicesOf(Roles roles, const QList<TopologyService> &services)
 {
     QStringList used;
     for (const TopologyService &service : services)
-        if (!roles || (roles & service.users))
+        if (service.isUsedBy(roles))
             used.append(service.title);
     if (used.size() == services.size() && services.size() > 1)
         return Text::tr("all %1 services").arg(QString::number(services.size()));
@@ -59,7 +59,7 @@ QString usersOf(const TopologyService &service, const QList<TopologyLane> &lanes
 {
     QStringList users;
     for (const TopologyLane &lane : lanes)
-        if (!lane.roles || (lane.roles & service.users))
+        if (service.isUsedBy(lane.roles))
             users.append(lane.title);
     return users.size() == lanes.size() ? Text::tr("all nodes") : users.join(", "_L1);
 }
@@ -84,24 +84,17 @@ QString joined(QStringList sentences)
 QList<TopologyRow> topologyTable(const ClusterPlan &plan, const ProductProfile *profile,
                                  const TopologyState &state)
 {
-    const QList<QList<EffectivePort>> ports = portsOfNodes(plan, profile);
-    const QList<TopologyLane> lanes = topologyLanes(plan, ports);
+    const QList<TopologyLane> lanes = topologyLanes(plan, profile, state);
     const QList<TopologyService> services = topologyServices(plan, profile, state);
-    const QStringList boxIds = nodeBoxIds(plan);
-    const bool hasRepository = plan.deploymentSync.kind == SyncKind::Svn;
     QList<TopologyRow> rows;
     for (const TopologyLane &lane : lanes) {
-        const QString group = groupTitle(lane.title, lane.nodes.size());
+        const QString group = groupTitle(lane.title, lane.cards.size());
         const QString connects = servicesOf(lane.roles, services);
-        for (const int i : lane.nodes) {
-            const NodePlan &node = plan.nodes[i];
-            const ElementState element = state.element(boxIds[i]);
-            const bool commits = hasRepository && !node.id.isEmpty() &&
-                                 node.id == plan.deploymentSync.autoCommitNode;
-            const QString note = commits ? Text::tr("commits to Subversion") : QString();
-            rows.append({group, boxIds[i], u"nodes/%1"_s.arg(i), node.id, node.ip,
-                         portNumbers(node, ports[i]), connects, element.mark,
-                         wordFor(element, false), joined({element.issue, note})});
+        for (const NodeCard &card : lane.cards) {
+            const QString note = card.commits ? Text::tr("commits to Subversion") : QString();
+            rows.append({group, card.boxId, card.where, card.node.id, card.node.ip,
+                         portNumbers(card.node, card.ports), connects, card.state.mark,
+                         wordFor(card.state, false), joined({card.state.issue, note})});
         }
     }
     const QString group = groupTitle(Text::tr("Services"), services.size());

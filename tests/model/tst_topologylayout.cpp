@@ -68,11 +68,11 @@ const DiagramBox *boxNamed(const TopologyDiagram &diagram, const QString &id)
 
 QRectF rectOf(const DiagramText &text)
 {
-    const qreal width = textWidth(text.text, text.pixelSize, text.bold);
+    const qreal width = textWidth(text.text, text.style.pixelSize, text.style.bold);
     const qreal left = text.anchor == TextAnchor::Left     ? text.baseline.x()
                        : text.anchor == TextAnchor::Middle ? text.baseline.x() - width / 2
                                                            : text.baseline.x() - width;
-    return {left, text.baseline.y() - text.pixelSize * 0.75, width, text.pixelSize};
+    return {left, text.baseline.y() - text.style.pixelSize * 0.75, width, text.style.pixelSize};
 }
 
 bool holds(const QRectF &outer, const QRectF &inner)
@@ -331,22 +331,25 @@ private slots:
         TopologyService some;
         some.boxId = kHdfsBox;
         some.users = Role::Receiver | Role::Indexer;
-        const LinkEnds ends{{0, 0, 500, 400},
-                            {{Role::Receiver, {14, 30, 472, 80}},
-                             {Role::Analyzer, {14, 120, 472, 80}},
-                             {Role::Indexer, {14, 210, 472, 80}}},
-                            {everywhere, some},
-                            {{622, 0, 208, 86}, {622, 200, 208, 86}}};
+        everywhere.rect = {622, 0, 208, 86};
+        some.rect = {622, 200, 208, 86};
+        QList<TopologyLane> lanes;
+        for (qreal y = 30; const Role role : {Role::Receiver, Role::Analyzer, Role::Indexer}) {
+            TopologyLane &lane = lanes.emplaceBack();
+            lane.roles = role;
+            lane.rect = {14, y, 472, 80};
+            y += 90;
+        }
         TopologyDiagram diagram;
-        addLinks(diagram, ends);
+        addLinks(diagram, {0, 0, 500, 400}, lanes, {everywhere, some});
         QList<QPointF> dots;
         for (const DiagramLine &line : diagram.lines)
             if (line.id == u"link:hdfs"_s)
                 dots += line.dots;
         QCOMPARE(dots, QList<QPointF>({{486, 70}, {486, 250}}));
         QCOMPARE(diagram.lines.last().points, QList<QPointF>({{510, 243}, {622, 243}}));
-        QCOMPARE(linkGap({everywhere, some}, {Role::Receiver, Role::Analyzer}), 122);
-        QCOMPARE(linkGap({some, some, some}, {Role::Receiver, Role::Analyzer}), 142);
+        QCOMPARE(linkGap({everywhere, some}, lanes.first(2)), 122);
+        QCOMPARE(linkGap({some, some, some}, lanes.first(2)), 142);
     }
 
     void services_follow_the_plan_data()

@@ -26,8 +26,8 @@ QFont fontOf(const DiagramText &text, QFont font)
 {
     // Pixels, since points would be multiplied by the resolution of the device; unhinted, since
     // hinted letters change their width with the zoom.
-    font.setPixelSize(qRound(text.pixelSize));
-    font.setWeight(text.bold ? QFont::DemiBold : QFont::Normal);
+    font.setPixelSize(qRound(text.style.pixelSize));
+    font.setWeight(text.style.bold ? QFont::DemiBold : QFont::Normal);
     font.setHintingPreference(QFont::PreferNoHinting);
     return font;
 }
@@ -122,7 +122,7 @@ void DiagramPainter::text(const DiagramText &text)
         at.rx() -= text.anchor == TextAnchor::Middle ? width / 2 : width;
     }
     m_painter.setFont(font);
-    m_painter.setPen(colour(text.colour));
+    m_painter.setPen(colour(text.style.colour));
     m_painter.drawText(at, inItsOrder(text.text));
 }
 
