@@ -23,17 +23,6 @@ constexpr Shade kAnalyzer{0x7a4fb0, 0xb594e6};
 constexpr Shade kIndexer{0x0f7b83, 0x4fc1c9};
 constexpr Shade kDashboard{0xa8487e, 0xe38bbb};
 
-/// A palette with what is derived from it.
-struct Mixer {
-    DiagramPalette palette;
-    bool dark;
-
-    Rgb tint(Shade shade) const { return mixed(palette.base, shade.in(dark), dark ? 0.14 : 0.09); }
-    Rgb tileEdge(Shade shade) const { return mixed(palette.base, shade.in(dark), 0.6); }
-    Rgb laneSurface() const { return mixed(palette.base, palette.window, 0.6); }
-    Rgb lane(Shade shade) const { return mixed(laneSurface(), shade.in(dark), dark ? 0.14 : 0.09); }
-};
-
 } // namespace
 
 Rgb mixed(Rgb a, Rgb b, qreal t)
@@ -56,8 +45,12 @@ bool isDark(const DiagramPalette &palette)
 
 Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
 {
-    const Mixer mixer{palette, isDark(palette)};
-    const bool dark = mixer.dark;
+    const bool dark = isDark(palette);
+    const auto laneSurface = [&] { return mixed(palette.base, palette.window, 0.6); };
+    const auto tint = [dark](Rgb surface, Shade shade) {
+        return mixed(surface, shade.in(dark), dark ? 0.14 : 0.09);
+    };
+    const auto tileEdge = [&](Shade shade) { return mixed(palette.base, shade.in(dark), 0.6); };
     switch (role) {
     case ColourRole::None:
     case ColourRole::Canvas:
@@ -79,9 +72,9 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::Error:
         return kError.in(dark);
     case ColourRole::WarningTint:
-        return mixer.tint(kWarning);
+        return tint(palette.base, kWarning);
     case ColourRole::ErrorTint:
-        return mixer.tint(kError);
+        return tint(palette.base, kError);
     case ColourRole::ReceiverStripe:
         return kReceiver.in(dark);
     case ColourRole::AnalyzerStripe:
@@ -91,25 +84,25 @@ Rgb diagramColour(ColourRole role, const DiagramPalette &palette)
     case ColourRole::DashboardStripe:
         return kDashboard.in(dark);
     case ColourRole::ReceiverTile:
-        return mixer.tileEdge(kReceiver);
+        return tileEdge(kReceiver);
     case ColourRole::AnalyzerTile:
-        return mixer.tileEdge(kAnalyzer);
+        return tileEdge(kAnalyzer);
     case ColourRole::IndexerTile:
-        return mixer.tileEdge(kIndexer);
+        return tileEdge(kIndexer);
     case ColourRole::DashboardTile:
-        return mixer.tileEdge(kDashboard);
+        return tileEdge(kDashboard);
     case ColourRole::MixedTile:
         return mixed(palette.base, palette.text, 0.40);
     case ColourRole::ReceiverLane:
-        return mixer.lane(kReceiver);
+        return tint(laneSurface(), kReceiver);
     case ColourRole::AnalyzerLane:
-        return mixer.lane(kAnalyzer);
+        return tint(laneSurface(), kAnalyzer);
     case ColourRole::IndexerLane:
-        return mixer.lane(kIndexer);
+        return tint(laneSurface(), kIndexer);
     case ColourRole::DashboardLane:
-        return mixer.lane(kDashboard);
+        return tint(laneSurface(), kDashboard);
     case ColourRole::MixedLane:
-        return mixed(mixer.laneSurface(), palette.text, 0.07);
+        return mixed(laneSurface(), palette.text, 0.07);
     }
     return palette.text;
 }

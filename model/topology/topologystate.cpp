@@ -32,30 +32,11 @@ QString boxOf(const QString &where, const ClusterPlan &plan, const QStringList &
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsBox : kHBaseBox;
 }
 
-int &counterOf(Severity severity, TopologyState &state)
-{
-    switch (severity) {
-    case Severity::Hint:
-        return state.hints;
-    case Severity::Warning:
-        return state.warnings;
-    case Severity::Error:
-        break;
-    }
-    return state.errors;
-}
-
 Mark markOf(Severity severity)
 {
-    switch (severity) {
-    case Severity::Hint:
+    if (severity == Severity::Hint)
         return Mark::None;
-    case Severity::Warning:
-        return Mark::Warning;
-    case Severity::Error:
-        break;
-    }
-    return Mark::Error;
+    return severity == Severity::Warning ? Mark::Warning : Mark::Error;
 }
 
 } // namespace
@@ -105,9 +86,11 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     for (const QString &host : plan.eventStore.zookeeperQuorum)
         state.elements[quorumKey(host)].mark = Mark::Untested;
 
+    state.errors = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
+    state.warnings = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));
+    state.hints = int(std::ranges::count(issues, Severity::Hint, &Issue::severity));
     const QStringList nodeIds = nodeBoxIds(plan);
     for (const Issue &issue : issues) {
-        ++counterOf(issue.severity, state);
         const QString box = boxOf(issue.where, plan, nodeIds);
         if (box.isEmpty())
             continue;
