@@ -104,9 +104,8 @@ public:
     Result<> stageEmptyBundles()
     {
         const QList<NodeChanges> changes = launcherChanges(m_profile, m_plan);
-        const QStringList hosts = ansibleHosts(m_plan);
-        for (qsizetype i = 0; i < hosts.size(); ++i) {
-            if (Result<> staged = stageNode(m_plan.nodes[i], hosts[i], changes[i]); !staged)
+        for (qsizetype i = 0; i < m_hosts.size(); ++i) {
+            if (Result<> staged = stageNode(m_plan.nodes[i], m_hosts[i], changes[i]); !staged)
                 return staged;
         }
         stageHosts(changes);
@@ -126,8 +125,7 @@ public:
         WorkChanges ofPack(work);
         WorkChanges ofNodes(keeping);
         const QList<NodeStart> starts = startsOfBundles(work);
-        const QStringList hosts = ansibleHosts(m_plan);
-        for (qsizetype i = 0; i < hosts.size() && m_stage.check(); ++i) {
+        for (qsizetype i = 0; i < m_hosts.size() && m_stage.check(); ++i) {
             const NodePlan &node = m_plan.nodes[i];
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
@@ -135,7 +133,7 @@ public:
                 (node.snapshot.isEmpty() && node.like.isEmpty() ? ofPack : ofNodes).of(starts[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
-            if (Result<> staged = stageNode(node, hosts[i], *changes); !staged)
+            if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)
                 return staged;
             changes->files.clear(); // what follows does not look at them
             m_changes.append(std::move(*changes));
@@ -147,16 +145,11 @@ public:
         return m_stage.check();
     }
 
-    Result<QStringList> place() { return m_stage.place(); }
-
-    QStringList notes() const
+    Result<WrittenExport> place()
     {
-        QStringList notes;
-        for (const NodeChanges &node : m_changes) {
-            for (const QString &note : node.notes)
-                notes.append(node.nodeId + u": "_s + note);
-        }
-        return notes;
+        return m_stage.place().map([this](const QStringList &paths) {
+            return WrittenExport{paths, notesOfNodes(m_changes)};
+        });
     }
 
 private:
@@ -188,9 +181,8 @@ private:
     /// Where each node is.
     void stageHosts(const QList<NodeChanges> &changes)
     {
-        const QStringList hosts = ansibleHosts(m_plan);
-        for (qsizetype i = 0; i < hosts.size(); ++i)
-            add(u"host_vars/"_s + hosts[i] + u"/plan.yml"_s,
+        for (qsizetype i = 0; i < m_hosts.size(); ++i)
+            add(u"host_vars/"_s + m_hosts[i] + u"/plan.yml"_s,
                 ansibleHostVars(m_profile, m_plan, m_plan.nodes[i], changes[i]));
     }
 
@@ -225,6 +217,7 @@ private:
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
+    QStringList m_hosts = ansibleHosts(m_plan);
     StagedFolder m_stage;
     NodeBundles m_bundles;
     NodeDiffs m_diffs;
@@ -252,7 +245,7 @@ Result<> writePlaybooks(const ClusterWork &work, const QString &folder)
     AnsibleExport playbooks(work, folder);
     return playbooks.stageEmptyBundles()
         .and_then([&] { return playbooks.place(); })
-        .map([](const QStringList & /*paths*/) {});
+        .map([](const WrittenExport & /*written*/) {});
 }
 
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
@@ -261,12 +254,7 @@ Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folde
     if (const Result<> fits = checkRollout(work.plan); !fits)
         return tl::unexpected(fits.error());
     AnsibleExport rollout(work, folder);
-    if (const Result<> staged = rollout.stageBundles(work, progress); !staged)
-        return tl::unexpected(staged.error());
-    Result<QStringList> paths = rollout.place();
-    if (!paths)
-        return tl::unexpected(paths.error());
-    return WrittenExport{*paths, rollout.notes()};
+    return rollout.stageBundles(work, progress).and_then([&] { return rollout.place(); });
 }
 
 } // namespace das

@@ -22,26 +22,18 @@ namespace {
 
 const QString kClusterFolder = u"cluster"_s;
 
-Result<QString> stagedPath(StagedFolder &stage, const NodePlan &node)
-{
-    if (node.id.isEmpty() || node.id.startsWith(u'.') || node.id.contains(u'/'))
-        return fail(
-            Text::tr("\"%1\" is not a valid node name; use letters, digits and -").arg(node.id));
-    const QString name = node.id + u".zip"_s;
-    if (stage.holds(name))
-        return fail(Text::tr("duplicate node name \"%1\"; rename one").arg(node.id));
-    return stage.stage(name);
-}
-
 /// Where each NODE.zip is staged, in the order of the nodes.
 Result<QStringList> stagedPaths(StagedFolder &stage, const ClusterPlan &plan)
 {
     QStringList paths;
     for (const NodePlan &node : plan.nodes) {
-        const Result<QString> path = stagedPath(stage, node);
-        if (!path)
-            return tl::unexpected(path.error());
-        paths.append(*path);
+        if (node.id.isEmpty() || node.id.startsWith(u'.') || node.id.contains(u'/'))
+            return fail(Text::tr("\"%1\" is not a valid node name; use letters, digits and -")
+                            .arg(node.id));
+        const QString name = node.id + u".zip"_s;
+        if (stage.holds(name))
+            return fail(Text::tr("duplicate node name \"%1\"; rename one").arg(node.id));
+        paths.append(stage.stage(name));
     }
     return paths;
 }
@@ -94,7 +86,6 @@ private:
 struct Remaining {
     QList<NodeChanges> changes;      ///< without files
     QHash<QString, QByteArray> read; ///< files of the pack, as they were
-    QStringList notes;
 
     void add(NodeChanges node)
     {
@@ -102,14 +93,22 @@ struct Remaining {
             if (!file.isNew)
                 read.insert(file.path, file.before);
         }
-        for (const QString &note : std::as_const(node.notes))
-            notes.append(node.nodeId + u": "_s + note);
         node.files.clear();
         changes.append(std::move(node));
     }
 };
 
 } // namespace
+
+QStringList notesOfNodes(const QList<NodeChanges> &changes)
+{
+    QStringList notes;
+    for (const NodeChanges &node : changes) {
+        for (const QString &note : node.notes)
+            notes.append(node.nodeId + u": "_s + note);
+    }
+    return notes;
+}
 
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
                                    const Progress &progress, BundleKind kind)
@@ -168,7 +167,7 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
     stage.setAside({}, u"*.zip"_s); // of nodes that the plan has no more
     stage.setAside(kClusterFolder + u'/', kDatabasesFiles);
     return stage.place().map([&](const QStringList &placed) {
-        return WrittenExport{placed, remaining.notes};
+        return WrittenExport{placed, notesOfNodes(remaining.changes)};
     });
 }
 

@@ -60,6 +60,9 @@ struct WrittenExport {
     QStringList notes; ///< what the administrator has to know, "NODE: text"
 };
 
+/// The notes of all nodes, as WrittenExport has them.
+QStringList notesOfNodes(const QList<NodeChanges> &changes);
+
 /// What a NODE.zip holds besides das-setup/.
 enum class BundleKind : quint8 { ChangedFiles, WholePack };
 

@@ -4,16 +4,11 @@
 
 namespace das {
 
-const FileSums::Sums &FileSums::of(const FileChange &file)
+QString FileSums::Sum::of(const QByteArray &newer)
 {
-    const auto take = [](Sum &known, const QByteArray &bytes) {
-        if (known.hex.isEmpty() || known.bytes != bytes)
-            known = {bytes, sha256Of(bytes)};
-    };
-    Sums &sums = m_known[file.path];
-    take(sums.before, file.before);
-    take(sums.after, file.after);
-    return sums;
+    if (hex.isEmpty() || bytes != newer)
+        *this = {newer, sha256Of(newer)};
+    return hex;
 }
 
 } // namespace das

@@ -11,19 +11,20 @@ namespace das {
 /// in common with that of the node before is hashed once.
 class FileSums {
 public:
+    QString before(const FileChange &file) { return m_before[file.path].of(file.before); }
+    QString after(const FileChange &file) { return m_after[file.path].of(file.after); }
+
+private:
+    /// The newest of a path.
     struct Sum {
         QByteArray bytes;
         QString hex;
-    };
-    struct Sums {
-        Sum before;
-        Sum after;
+
+        QString of(const QByteArray &newer);
     };
 
-    const Sums &of(const FileChange &file);
-
-private:
-    QHash<QString, Sums> m_known; ///< the newest of each path
+    QHash<QString, Sum> m_before;
+    QHash<QString, Sum> m_after;
 };
 
 } // namespace das

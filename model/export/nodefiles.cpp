@@ -32,11 +32,11 @@ QByteArray manifest(const ProductProfile &profile, const NodePlan &node, const N
 {
     QJsonArray files;
     for (const FileChange &file : changes.files) {
-        const auto &[before, after] = sums.of(file);
-        files.append(QJsonObject{{u"path"_s, file.path},
-                                 {u"mode"_s, u"%1"_s.arg(file.mode, 4, 8, QChar(u'0'))},
-                                 {u"before"_s, file.isNew ? QJsonValue() : QJsonValue(before.hex)},
-                                 {u"after"_s, after.hex}});
+        files.append(
+            QJsonObject{{u"path"_s, file.path},
+                        {u"mode"_s, u"%1"_s.arg(file.mode, 4, 8, QChar(u'0'))},
+                        {u"before"_s, file.isNew ? QJsonValue() : QJsonValue(sums.before(file))},
+                        {u"after"_s, sums.after(file)}});
     }
     const QJsonObject root{{u"format"_s, u"das-setup-manifest"_s},
                            {u"version"_s, 1},

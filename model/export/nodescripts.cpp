@@ -99,9 +99,8 @@ QString fileTable(const QList<FileChange> &files, FileSums &sums)
                     "each file.\n# shellcheck disable=SC2016 # a path may hold a $\n"
                     "each_file() {\n"_s;
     for (const FileChange &file : files) {
-        const auto &[before, after] = sums.of(file);
         table += u"    \"$1\" %1 %2 %3 "_s.arg(file.mode, 4, 8, QChar(u'0'))
-                     .arg(file.isNew ? u"-"_s : before.hex, after.hex) +
+                     .arg(file.isNew ? u"-"_s : sums.before(file), sums.after(file)) +
                  shellQuoted(file.path) + u" || return 1\n"_s;
     }
     return table + u"    return 0\n}\n"_s;
