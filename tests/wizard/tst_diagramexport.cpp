@@ -1,6 +1,5 @@
 #include "diagram/diagramexport.h"
 #include "plan/sampleplan.h"
-#include "topology/topologylayout.h"
 
 #include <QApplication>
 #include <QImage>
@@ -33,9 +32,9 @@ ClusterPlan manyNodes()
 
 DiagramSheet sheetOf(const ClusterPlan &plan)
 {
-    const TopologyState state = topologyState(plan, {});
-    return {layoutTopology(plan, nullptr, state),
-            {u"orders <&> cluster"_s, u"WSO2 DAS 3.0.0"_s, {}},
+    return {plan,
+            nullptr,
+            {u"orders <&> cluster"_s, {}, {}, topologyState(plan, {})},
             QApplication::font()};
 }
 

@@ -51,7 +51,7 @@ QPainterPath BoxItem::shape() const
 void BoxItem::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/,
                     QWidget * /*widget*/)
 {
-    DiagramPainter draw(*painter, m_look, DiagramPainter::Icons::Cached);
+    DiagramPainter draw(*painter, m_look);
     draw.box(m_box);
     if (isSelected()) {
         painter->setPen(QPen(m_look.highlight, kSelectedEdge));
@@ -91,7 +91,7 @@ void BackdropItem::setContent(const TopologyDiagram &diagram)
 void BackdropItem::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/,
                          QWidget * /*widget*/)
 {
-    DiagramPainter(*painter, m_look, DiagramPainter::Icons::Cached).diagram(m_content);
+    DiagramPainter(*painter, m_look).diagram(m_content);
 }
 
 } // namespace das

@@ -1,7 +1,9 @@
 #include "diagram/diagramexport.h"
 
 #include "diagram/diagrampainter.h"
-#include "support/fileio.h"
+#include "diagram/reportexport.h"
+#include "topology/slidelayout.h"
+#include "topology/topologylayout.h"
 #include "topology/topologysvg.h"
 
 #include <QBuffer>
@@ -19,6 +21,18 @@ constexpr int kPixelsPerUnit = 2;   ///< sharp on screens with twice the pixels
 constexpr int kDotsPerMetre = 7559; ///< 192 dots an inch: the picture is as large as the page
 constexpr int kPdfResolution = 1200;
 
+TopologyDiagram drawingOf(const DiagramSheet &sheet)
+{
+    return layoutTopology(sheet.plan, sheet.profile, sheet.notes.state);
+}
+
+SvgTitle titleOfSheet(const DiagramSheet &sheet)
+{
+    SvgTitle title = svgTitle(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
+    title.origin = sheet.origin;
+    return title;
+}
+
 QByteArray png(const QSizeF &size, const std::function<void(QPainter &)> &paint)
 {
     QImage image((size * kPixelsPerUnit).toSize(), QImage::Format_RGB32);
@@ -35,6 +49,15 @@ QByteArray png(const QSizeF &size, const std::function<void(QPainter &)> &paint)
     return buffer.data();
 }
 
+QByteArray slidePng(const DiagramSheet &sheet)
+{
+    const TopologyDiagram slide =
+        layoutSlide(sheet.notes.name, sheet.plan, sheet.profile, sheet.notes.state);
+    return png(slide.bounds.size(), [&](QPainter &painter) {
+        DiagramPainter(painter, {.font = sheet.font}).diagram(slide);
+    });
+}
+
 QByteArray pdf(const DiagramSheet &sheet)
 {
     QBuffer buffer;
@@ -42,7 +65,7 @@ QByteArray pdf(const DiagramSheet &sheet)
     QPdfWriter writer(&buffer);
     writer.setResolution(kPdfResolution);
     writer.setPageLayout(sheetLayout());
-    writer.setTitle(sheet.title.name);
+    writer.setTitle(sheet.notes.name);
     writer.setCreator(QCoreApplication::applicationName());
     QPainter painter(&writer);
     const qreal scale = writer.width() / kDiagramPageSize.width();
@@ -60,8 +83,12 @@ QString suffixOf(ExportFormat format)
     case ExportFormat::Svg:
         return u"svg"_s;
     case ExportFormat::Png:
+    case ExportFormat::Slide:
         return u"png"_s;
+    case ExportFormat::HtmlReport:
+        return u"html"_s;
     case ExportFormat::Pdf:
+    case ExportFormat::PdfReport:
         break;
     }
     return u"pdf"_s;
@@ -69,14 +96,14 @@ QString suffixOf(ExportFormat format)
 
 void paintSheet(QPainter &painter, const DiagramSheet &sheet)
 {
-    const DiagramPage page = diagramPage(sheet.diagram, sheet.title);
-    const DiagramLook look{kLightPalette, {}, sheet.font};
-    DiagramPainter draw(painter, look, DiagramPainter::Icons::Vector);
+    const TopologyDiagram diagram = drawingOf(sheet);
+    const DiagramPage page = diagramPage(diagram, titleOfSheet(sheet));
+    DiagramPainter draw(painter, {.font = sheet.font});
     for (const DiagramText &text : page.title)
         draw.text(text);
     painter.translate(page.origin);
     painter.scale(page.scale, page.scale);
-    draw.diagram(sheet.diagram);
+    draw.diagram(diagram);
 }
 
 QPageLayout sheetLayout()
@@ -88,27 +115,22 @@ QByteArray exported(ExportFormat format, const DiagramSheet &sheet)
 {
     switch (format) {
     case ExportFormat::Svg:
-        return topologySvg(sheet.diagram, sheet.title);
+        return topologySvg(drawingOf(sheet), titleOfSheet(sheet));
     case ExportFormat::Png:
         return png(kDiagramPageSize, [&sheet](QPainter &painter) { paintSheet(painter, sheet); });
     case ExportFormat::Pdf:
+        return pdf(sheet);
+    case ExportFormat::Slide:
+        return slidePng(sheet);
+    case ExportFormat::HtmlReport:
+    case ExportFormat::PdfReport:
         break;
     }
-    return pdf(sheet);
-}
-
-Result<> exportSlide(const TopologyDiagram &slide, const QFont &font, const QString &path)
-{
-    const DiagramLook look{kLightPalette, {}, font};
-    const auto paint = [&](QPainter &painter) {
-        DiagramPainter(painter, look, DiagramPainter::Icons::Vector).diagram(slide);
-    };
-    return writeFile(path, png(slide.bounds.size(), paint), kPublicFile);
-}
-
-Result<> exportSheet(ExportFormat format, const DiagramSheet &sheet, const QString &path)
-{
-    return writeFile(path, exported(format, sheet), kPublicFile);
+    ReportNotes notes = sheet.notes;
+    notes.writes = writtenTable(sheet.plan);
+    return format == ExportFormat::HtmlReport
+               ? clusterReport(sheet.profile, sheet.plan, notes)
+               : reportPdf(sheet.profile, sheet.plan, notes, sheet.font);
 }
 
 } // namespace das

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "support/result.h"
+#include "export/report.h"
 #include "topology/diagrampage.h"
 
 #include <QFont>
@@ -10,16 +10,18 @@ class QPainter;
 
 namespace das {
 
-enum class ExportFormat : quint8 { Svg, Png, Pdf };
+enum class ExportFormat : quint8 { Svg, Png, Pdf, Slide, HtmlReport, PdfReport };
 
-/// "svg", "png" or "pdf".
+/// "svg", "png", "pdf" or "html".
 QString suffixOf(ExportFormat format);
 
-/// What goes on paper: values only, so that a worker thread can write it.
+/// What every export and the printer show: values only, so that a worker thread can write it.
 struct DiagramSheet {
-    TopologyDiagram diagram;
-    SvgTitle title;
+    ClusterPlan plan;
+    const ProductProfile *profile = nullptr;
+    ReportNotes notes; ///< of these the drawings show the name and the state
     QFont font;
+    QString origin = {}; ///< as in SvgTitle
 };
 
 /// Paints title and drawing in the light colours, in units of kDiagramPageSize.
@@ -28,13 +30,8 @@ void paintSheet(QPainter &painter, const DiagramSheet &sheet);
 /// A4 landscape without margins: the sheet has its own.
 QPageLayout sheetLayout();
 
-/// The sheet as a file of that format. SVG and PNG are the same bytes for the same sheet.
+/// The sheet as a file of that format. SVG and PNG are the same bytes for the same sheet. A report
+/// reads what was written into the homes: not for the GUI thread.
 QByteArray exported(ExportFormat format, const DiagramSheet &sheet);
-
-/// Writes the file, or nothing of it.
-Result<> exportSheet(ExportFormat format, const DiagramSheet &sheet, const QString &path);
-
-/// Writes what layoutSlide() gives as a PNG file, or nothing of it.
-Result<> exportSlide(const TopologyDiagram &slide, const QFont &font, const QString &path);
 
 } // namespace das

@@ -40,10 +40,9 @@ DiagramPalette diagramPalette(const QPalette &palette)
             rgbOf(palette, QPalette::Text)};
 }
 
-DiagramPainter::DiagramPainter(QPainter &painter, const DiagramLook &look, Icons icons)
+DiagramPainter::DiagramPainter(QPainter &painter, DiagramLook look)
     : m_painter(painter),
-      m_look(look),
-      m_icons(icons)
+      m_look(std::move(look))
 {
     painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing |
                            QPainter::SmoothPixmapTransform);
@@ -129,7 +128,7 @@ void DiagramPainter::text(const DiagramText &text)
 void DiagramPainter::icon(const DiagramIcon &icon)
 {
     const QColor sign = colour(ColourRole::Canvas);
-    if (m_icons == Icons::Vector) {
+    if (!m_look.isOnScreen) {
         QSvgRenderer(iconSvg(icon.name, colour(icon.colour), sign)).render(&m_painter, icon.rect);
         return;
     }

@@ -10,11 +10,14 @@ class QPalette;
 
 namespace das {
 
-/// Colours and font in which a drawing is painted.
+/// Colours and font in which a drawing is painted; those of paper unless said otherwise.
 struct DiagramLook {
-    DiagramPalette palette;
-    QColor highlight; ///< edge of the selected box
-    QFont font;       ///< its family; sizes are the drawing's
+    DiagramPalette palette = kLightPalette;
+    QColor highlight = {}; ///< edge of the selected box
+    QFont font;            ///< its family; sizes are the drawing's
+    /// Icons are cached pictures in the size of the screen, for the GUI thread only; else they are
+    /// vectors, which stay sharp on paper.
+    bool isOnScreen = false;
 };
 
 /// The colours of a desktop palette.
@@ -23,11 +26,7 @@ DiagramPalette diagramPalette(const QPalette &palette);
 /// Paints the primitives of a drawing, in the drawing's units.
 class DiagramPainter {
 public:
-    /// Cached are pictures in the size of the screen, for the GUI thread only; Vector stays sharp
-    /// on paper.
-    enum class Icons : quint8 { Cached, Vector };
-
-    DiagramPainter(QPainter &painter, const DiagramLook &look, Icons icons);
+    DiagramPainter(QPainter &painter, DiagramLook look);
 
     void box(const DiagramBox &box);
     void line(const DiagramLine &line);
@@ -36,14 +35,12 @@ public:
     /// Everything, in the order in which it is to be painted.
     void diagram(const TopologyDiagram &diagram);
 
-    QColor colour(ColourRole role) const;
-
 private:
+    QColor colour(ColourRole role) const;
     void stripe(const DiagramBox &box);
 
     QPainter &m_painter;
-    const DiagramLook &m_look;
-    Icons m_icons;
+    DiagramLook m_look;
 };
 
 } // namespace das

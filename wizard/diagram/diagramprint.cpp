@@ -40,7 +40,7 @@ void askToPrint(QWidget *window, const DiagramSheet &sheet,
     if (!printing())
         return started([] { return Result<>(tl::unexpected(printing().error())); });
     (*printing())
-        ->ask(window, sheet.title.name, sheetLayout(),
+        ->ask(window, sheet.notes.name, sheetLayout(),
               [sheet, started](const auto &printer, const QString &name) {
                   started([printer, name, sheet] { return print(*printer, name, sheet); });
               });

@@ -136,23 +136,17 @@ void DiagramToolBar::addExport()
     m_print = addButton(u"print"_s, tr("&Print..."), u"topologyPrintButton"_s);
     auto *menu = new QMenu(this);
     menu->setObjectName(u"topologyExportMenu"_s);
-    const auto add = [this, menu](const QString &text, ExportFormat format) {
+    const auto add = [this, menu](const QString &text, const QString &name, ExportFormat format) {
         menu->addAction(text, this, [this, format] { emit exportRequested(format); })
-            ->setObjectName(suffixOf(format));
+            ->setObjectName(name);
     };
-    add(tr("&SVG, for web pages and editors..."), ExportFormat::Svg);
-    add(tr("&PNG, for documents and mail..."), ExportFormat::Png);
-    add(tr("P&DF, for paper..."), ExportFormat::Pdf);
-    menu->addAction(tr("PNG in &16:9, for a presentation..."), this,
-                    &DiagramToolBar::slideRequested)
-        ->setObjectName(u"slide"_s);
+    add(tr("&SVG, for web pages and editors..."), u"svg"_s, ExportFormat::Svg);
+    add(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
+    add(tr("P&DF, for paper..."), u"pdf"_s, ExportFormat::Pdf);
+    add(tr("PNG in &16:9, for a presentation..."), u"slide"_s, ExportFormat::Slide);
     menu->addSection(tr("Includes all nodes and databases"));
-    const auto addReport = [this, menu](const QString &text, ReportFormat format) {
-        menu->addAction(text, this, [this, format] { emit reportRequested(format); })
-            ->setObjectName(u"report-"_s + suffixOf(format));
-    };
-    addReport(tr("&Report as HTML..."), ReportFormat::Html);
-    addReport(tr("R&eport as PDF..."), ReportFormat::Pdf);
+    add(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
+    add(tr("R&eport as PDF..."), u"report-pdf"_s, ExportFormat::PdfReport);
     connect(m_export, &QToolButton::clicked, menu, [this, menu] { popUpBelow(menu, m_export); });
     connect(m_print, &QToolButton::clicked, this, &DiagramToolBar::printRequested);
 }

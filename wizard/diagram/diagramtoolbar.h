@@ -1,7 +1,6 @@
 #pragma once
 
 #include "diagram/diagramexport.h"
-#include "diagram/reportexport.h"
 #include "widgets/toolrow.h"
 
 class QMenu;
@@ -37,8 +36,6 @@ signals:
     void zoomRequested(qreal zoom);
     void fitRequested();
     void exportRequested(das::ExportFormat format);
-    void slideRequested();
-    void reportRequested(das::ReportFormat format);
     void printRequested();
     void viewChosen(int view);
 

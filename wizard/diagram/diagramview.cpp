@@ -182,8 +182,8 @@ bool DiagramView::handleArrow(const QKeyEvent &event)
 void DiagramView::applyLook()
 {
     m_scene->setLook({diagramPalette(palette()),
-                      palette().color(QPalette::Active, QPalette::Highlight),
-                      QApplication::font()});
+                      palette().color(QPalette::Active, QPalette::Highlight), QApplication::font(),
+                      true});
     viewport()->update();
 }
 

@@ -1,7 +1,6 @@
 #include "diagram/reportexport.h"
 
 #include "diagram/diagrampainter.h"
-#include "support/fileio.h"
 #include "support/languages.h"
 #include "topology/topologylayout.h"
 
@@ -28,7 +27,7 @@ class DrawingObject : public QObject, public QTextObjectInterface {
 public:
     DrawingObject(const TopologyDiagram &diagram, const QFont &font)
         : m_diagram(diagram),
-          m_look{kLightPalette, {}, font}
+          m_font(font)
     {
     }
 
@@ -49,16 +48,19 @@ public:
         painter->translate(place.topLeft());
         painter->scale(scale, scale);
         painter->translate(-m_diagram.bounds.topLeft());
-        DiagramPainter(*painter, m_look, DiagramPainter::Icons::Vector).diagram(m_diagram);
+        DiagramPainter(*painter, {.font = m_font}).diagram(m_diagram);
         painter->restore();
     }
 
 private:
     TopologyDiagram m_diagram;
-    DiagramLook m_look;
+    QFont m_font;
 };
 
-QByteArray pdf(const ReportSheet &sheet)
+} // namespace
+
+QByteArray reportPdf(const ProductProfile *profile, const ClusterPlan &plan,
+                     const ReportNotes &notes, QFont font)
 {
     const EnglishTexts english;
     QBuffer buffer;
@@ -68,42 +70,23 @@ QByteArray pdf(const ReportSheet &sheet)
     writer.setPageSize(QPageSize(QPageSize::A4));
     writer.setPageMargins(QMarginsF(kMarginMm, kMarginMm, kMarginMm, kMarginMm),
                           QPageLayout::Millimeter);
-    writer.setTitle(sheet.notes.name);
+    writer.setTitle(notes.name);
     writer.setCreator(QCoreApplication::applicationName());
-    DrawingObject drawing(layoutTopology(sheet.plan, sheet.profile, sheet.notes.state), sheet.font);
+    DrawingObject drawing(layoutTopology(plan, profile, notes.state), font);
     QTextDocument document;
     document.documentLayout()->setPaintDevice(&writer);
     document.documentLayout()->registerHandler(QTextFormat::ImageObject, &drawing);
     document.setDocumentMargin(0);
     document.setPageSize(QSizeF(writer.width(), writer.height()));
-    QFont font = sheet.font;
     font.setPointSizeF(7.5);
     document.setDefaultFont(font);
     document.setDefaultStyleSheet(u"h1 { font-size: 15pt } h2 { font-size: 10pt } "
                                   "p, th { color: #5f6468; font-weight: normal }"_s);
     document.setHtml(
-        reportBody(sheet.profile, sheet.plan, sheet.notes,
+        reportBody(profile, plan, notes,
                    u"<div><img src=\"drawing\"/></div>"_s)); // a line beside it would be as high
     document.print(&writer);
     return buffer.data();
-}
-
-} // namespace
-
-QString suffixOf(ReportFormat format)
-{
-    return format == ReportFormat::Html ? u"html"_s : u"pdf"_s;
-}
-
-Result<> exportReport(ReportFormat format, const ReportSheet &sheet, const QString &path)
-{
-    ReportSheet whole = sheet;
-    whole.notes.writes = writtenTable(sheet.plan);
-    return writeFile(path,
-                     format == ReportFormat::Html
-                         ? clusterReport(whole.profile, whole.plan, whole.notes)
-                         : pdf(whole),
-                     kPublicFile);
 }
 
 } // namespace das

@@ -10,9 +10,9 @@
 #include "plan/databases.h"
 #include "probe/probestate.h"
 #include "profile/ports.h"
+#include "support/fileio.h"
 #include "topology/portsummary.h"
 #include "topology/services.h"
-#include "topology/slidelayout.h"
 #include "topology/topologylayout.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
@@ -159,9 +159,8 @@ void TopologyPage::redraw()
 {
     const ProductProfile *profile = session().profile();
     m_state = withReports(topologyState(plan(), session().issues()), plan(), m_tests.reports());
-    m_diagram = layoutTopology(plan(), profile, m_state);
     m_rows = topologyTable(plan(), profile, m_state);
-    m_view->setDiagram(m_diagram);
+    m_view->setDiagram(layoutTopology(plan(), profile, m_state));
     m_table->setRows(m_rows);
     showSelection();
 }
@@ -176,9 +175,7 @@ void TopologyPage::connectTools()
     connect(m_view, &DiagramView::zoomChanged, m_tools, showZoom);
     showZoom();
     connect(m_tools, &DiagramToolBar::viewChosen, this, &TopologyPage::showView);
-    connect(m_tools, &DiagramToolBar::slideRequested, this, &TopologyPage::saveSlide);
     connect(m_tools, &DiagramToolBar::exportRequested, this, &TopologyPage::exportTo);
-    connect(m_tools, &DiagramToolBar::reportRequested, this, &TopologyPage::reportTo);
     connect(m_tools, &DiagramToolBar::printRequested, this, [this] {
         askToPrint(window(), sheet(), [this](const std::function<Result<>()> &job) {
             run(job, tr("Printing"), tr("Sent to the printer"),
@@ -328,52 +325,29 @@ QString TopologyPage::portsOf(const TopologyRow &row) const
 
 DiagramSheet TopologyPage::sheet() const
 {
-    SvgTitle title = svgTitle(session().name(), plan(), session().profile(), m_state);
-    title.origin =
-        tr("Made by %1 %2, %3")
-            .arg(QApplication::applicationDisplayName(), QApplication::applicationVersion(),
-                 QLocale().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s));
-    return {m_diagram, title, QApplication::font()};
+    const auto now = [](const QLocale &locale) {
+        return locale.toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
+    };
+    const ReportNotes notes{session().name(), now(QLocale::c()), {}, m_state};
+    const QString origin = tr("Made by %1 %2, %3")
+                               .arg(QApplication::applicationDisplayName(),
+                                    QApplication::applicationVersion(), now(QLocale()));
+    return {plan(), session().profile(), notes, QApplication::font(), origin};
 }
 
 void TopologyPage::exportTo(ExportFormat format)
 {
-    writeTo(suffixOf(format), tr("Export drawing"),
-            [format, content = sheet()](const QString &path) {
-                return exportSheet(format, content, path);
-            });
-}
-
-void TopologyPage::saveSlide()
-{
-    const TopologyDiagram slide =
-        layoutSlide(session().name(), plan(), session().profile(), m_state);
-    writeTo(suffixOf(ExportFormat::Png), tr("Export drawing"),
-            [slide, font = QApplication::font()](const QString &path) {
-                return exportSlide(slide, font, path);
-            });
-}
-
-void TopologyPage::reportTo(ReportFormat format)
-{
-    const QString date =
-        QLocale::c().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
-    const ReportSheet content{
-        plan(), session().profile(), {session().name(), date, {}, m_state}, QApplication::font()};
-    writeTo(suffixOf(format), tr("Export report"),
-            [format, content](const QString &path) { return exportReport(format, content, path); });
-}
-
-void TopologyPage::writeTo(const QString &suffix, const QString &title,
-                           const std::function<Result<>(const QString &path)> &write)
-{
-    const QString filter = tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix);
-    dialogs().saveFile(title, filter, u"drawings"_s, session().name() + u'.' + suffix,
-                       [this, write](const QString &path) {
-                           run([write, path] { return write(path); }, tr("Exporting"),
-                               tr("Exported as %1").arg(QFileInfo(path).fileName()),
-                               tr("%1 cannot be written").arg(QFileInfo(path).fileName()));
-                       });
+    const bool isReport = format == ExportFormat::HtmlReport || format == ExportFormat::PdfReport;
+    const QString suffix = suffixOf(format);
+    const auto write = [this, format, content = sheet()](const QString &path) {
+        const QString name = QFileInfo(path).fileName();
+        run([format, content,
+             path] { return writeFile(path, exported(format, content), kPublicFile); },
+            tr("Exporting"), tr("Exported as %1").arg(name), tr("%1 cannot be written").arg(name));
+    };
+    dialogs().saveFile(isReport ? tr("Export report") : tr("Export drawing"),
+                       tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix), u"drawings"_s,
+                       session().name() + u'.' + suffix, write);
 }
 
 void TopologyPage::run(const std::function<Result<>()> &job, const QString &running,

@@ -2,7 +2,6 @@
 
 #include "connections/connectiontests.h"
 #include "diagram/diagramexport.h"
-#include "diagram/reportexport.h"
 #include "diagram/selectionpanel.h"
 #include "page/planpage.h"
 #include "topology/topologystate.h"
@@ -54,12 +53,8 @@ private:
     QString portsOf(const TopologyRow &row) const;
 
     DiagramSheet sheet() const;
+    /// Asks for a file and writes it, or nothing of it, in a thread of its own.
     void exportTo(ExportFormat format);
-    void saveSlide();
-    void reportTo(ReportFormat format);
-    /// Asks for a file and writes it in a thread of its own.
-    void writeTo(const QString &suffix, const QString &title,
-                 const std::function<Result<>(const QString &path)> &write);
     /// Runs the job in a worker thread.
     void run(const std::function<Result<>()> &job, const QString &running, const QString &done,
              const QString &failed);
@@ -72,7 +67,6 @@ private:
     SelectionPanel *m_panel;
     QLineEdit *m_remark = nullptr;
     bool m_isTyping = false; ///< the remark, which the drawing does not show
-    TopologyDiagram m_diagram;
     TopologyState m_state;
     QList<TopologyRow> m_rows;
     QString m_selected;
