@@ -1,5 +1,7 @@
 #include "diagram/boxitem.h"
 
+#include "diagram/diagramscene.h"
+
 #include <QCursor>
 #include <QGraphicsSceneMouseEvent>
 #include <QPainter>
@@ -16,7 +18,7 @@ constexpr qreal kPlainZ = 0.5;
 
 } // namespace
 
-BoxItem::BoxItem(const DiagramLook &look) : m_look(look)
+BoxItem::BoxItem(DiagramScene &scene) : m_scene(scene)
 {
     setFlag(ItemIsSelectable);
     setAcceptedMouseButtons(Qt::LeftButton);
@@ -51,10 +53,10 @@ QPainterPath BoxItem::shape() const
 void BoxItem::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/,
                     QWidget * /*widget*/)
 {
-    DiagramPainter draw(*painter, m_look);
+    DiagramPainter draw(*painter, m_scene.look());
     draw.box(m_box);
     if (isSelected()) {
-        painter->setPen(QPen(m_look.highlight, kSelectedEdge));
+        painter->setPen(QPen(m_scene.look().highlight, kSelectedEdge));
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(m_box.rect, m_box.radius, m_box.radius);
     }
@@ -66,7 +68,7 @@ void BoxItem::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option
 
 void BoxItem::mousePressEvent(QGraphicsSceneMouseEvent *event)
 {
-    pressed(m_box.id);
+    m_scene.selectBox(m_box.id);
     event->accept();
 }
 
@@ -78,20 +80,7 @@ void BoxItem::mouseReleaseEvent(QGraphicsSceneMouseEvent *event)
 void BoxItem::mouseDoubleClickEvent(QGraphicsSceneMouseEvent *event)
 {
     event->accept();
-    activated(m_box.id);
-}
-
-void BackdropItem::setContent(const TopologyDiagram &diagram)
-{
-    prepareGeometryChange();
-    m_content = diagram;
-    update();
-}
-
-void BackdropItem::paint(QPainter *painter, const QStyleOptionGraphicsItem * /*option*/,
-                         QWidget * /*widget*/)
-{
-    DiagramPainter(*painter, m_look).diagram(m_content);
+    emit m_scene.boxActivated(m_box.id);
 }
 
 } // namespace das

@@ -1,24 +1,21 @@
 #pragma once
 
-#include "diagram/diagrampainter.h"
+#include "topology/topologydiagram.h"
 
 #include <QGraphicsItem>
 
-#include <functional>
-
 namespace das {
+
+class DiagramScene;
 
 /// A node or a service of the drawing, which can be selected, with the texts and icons in it.
 class BoxItem : public QGraphicsItem {
 public:
-    explicit BoxItem(const DiagramLook &look);
+    explicit BoxItem(DiagramScene &scene);
 
     void setContent(const DiagramBox &box, const QList<DiagramText> &texts,
                     const QList<DiagramIcon> &icons);
     const DiagramBox &box() const { return m_box; }
-
-    std::function<void(const QString &id)> pressed;
-    std::function<void(const QString &id)> activated;
 
     QRectF boundingRect() const override;
     QPainterPath shape() const override;
@@ -30,25 +27,10 @@ protected:
     void mouseDoubleClickEvent(QGraphicsSceneMouseEvent *event) override;
 
 private:
-    const DiagramLook &m_look;
+    DiagramScene &m_scene;
     DiagramBox m_box;
     QList<DiagramText> m_texts;
     QList<DiagramIcon> m_icons;
-};
-
-/// What is not selectable: frame, lanes, links and their texts.
-class BackdropItem : public QGraphicsItem {
-public:
-    explicit BackdropItem(const DiagramLook &look) : m_look(look) {}
-
-    void setContent(const TopologyDiagram &diagram);
-
-    QRectF boundingRect() const override { return m_content.bounds; }
-    void paint(QPainter *painter, const QStyleOptionGraphicsItem *option, QWidget *widget) override;
-
-private:
-    const DiagramLook &m_look;
-    TopologyDiagram m_content;
 };
 
 } // namespace das

@@ -34,28 +34,8 @@ qreal gapBetween(const QRectF &from, const QRectF &to, Qt::Key arrow)
 
 } // namespace
 
-qsizetype nearestBox(const QRectF &from, Qt::Key arrow, const QList<QRectF> &boxes)
+DiagramScene::DiagramScene(QObject *parent) : QGraphicsScene(parent)
 {
-    const bool isSideways = arrow == Qt::Key_Left || arrow == Qt::Key_Right;
-    qsizetype best = -1;
-    qreal least = std::numeric_limits<qreal>::max();
-    for (qsizetype i = 0; i < boxes.size(); ++i) {
-        const qreal gap = gapBetween(from, boxes[i], arrow);
-        const QPointF way = boxes[i].center() - from.center();
-        const qreal cost = gap + kAcrossCost * std::abs(isSideways ? way.y() : way.x());
-        if (gap > -kTolerance && cost < least) {
-            least = cost;
-            best = i;
-        }
-    }
-    return best;
-}
-
-DiagramScene::DiagramScene(QObject *parent)
-    : QGraphicsScene(parent),
-      m_backdrop(new BackdropItem(m_look))
-{
-    addItem(m_backdrop);
     connect(this, &QGraphicsScene::selectionChanged, this, &DiagramScene::noteSelection);
 }
 
@@ -71,7 +51,6 @@ void DiagramScene::setDiagram(const TopologyDiagram &diagram)
     QHash<QString, QList<DiagramIcon>> icons;
     QSet<QString> ids;
     TopologyDiagram rest;
-    rest.bounds = diagram.bounds;
     rest.lines = diagram.lines;
     for (const DiagramBox &box : diagram.boxes) {
         if (isSelectable(box))
@@ -92,14 +71,14 @@ void DiagramScene::setDiagram(const TopologyDiagram &diagram)
         }
     }
     m_order.clear();
-    m_backdrop->setContent(rest);
+    m_backdrop = rest;
+    update();
     for (const DiagramBox &box : diagram.boxes) {
         if (!isSelectable(box))
             continue;
-        BoxItem *item = m_boxes.value(box.id);
-        if (item == nullptr)
-            item = addBox(box.id);
-        item->setContent(box, texts.value(box.id), icons.value(box.id));
+        if (!m_boxes.contains(box.id))
+            addItem(*m_boxes.insert(box.id, new BoxItem(*this)));
+        m_boxes.value(box.id)->setContent(box, texts.value(box.id), icons.value(box.id));
         m_order.append(box.id);
     }
     noteSelection();
@@ -127,18 +106,23 @@ void DiagramScene::selectBox(const QString &id)
 
 void DiagramScene::selectNeighbour(Qt::Key arrow)
 {
-    if (m_order.isEmpty())
-        return;
-    if (m_selected.isEmpty()) {
-        selectBox(m_order.first());
-        return;
+    if (m_selected.isEmpty())
+        return selectBox(m_order.value(0));
+    const bool isSideways = arrow == Qt::Key_Left || arrow == Qt::Key_Right;
+    const QRectF from = boxRect(m_selected);
+    QString nearest = m_selected;
+    qreal least = std::numeric_limits<qreal>::max();
+    for (const QString &id : std::as_const(m_order)) {
+        const QRectF to = boxRect(id);
+        const qreal gap = gapBetween(from, to, arrow);
+        const QPointF way = to.center() - from.center();
+        const qreal cost = gap + kAcrossCost * std::abs(isSideways ? way.y() : way.x());
+        if (gap > -kTolerance && cost < least) {
+            least = cost;
+            nearest = id;
+        }
     }
-    QList<QRectF> rects;
-    for (const QString &id : std::as_const(m_order))
-        rects.append(boxRect(id));
-    const qsizetype next = nearestBox(boxRect(m_selected), arrow, rects);
-    if (next >= 0)
-        selectBox(m_order[next]);
+    selectBox(nearest);
 }
 
 QRectF DiagramScene::boxRect(const QString &id) const
@@ -153,14 +137,9 @@ QString DiagramScene::boxToolTip(const QString &id) const
     return item == nullptr ? QString() : item->box().toolTip;
 }
 
-BoxItem *DiagramScene::addBox(const QString &id)
+void DiagramScene::drawBackground(QPainter *painter, const QRectF & /*rect*/)
 {
-    auto *item = new BoxItem(m_look);
-    item->pressed = [this](const QString &box) { selectBox(box); };
-    item->activated = [this](const QString &box) { emit boxActivated(box); };
-    addItem(item);
-    m_boxes.insert(id, item);
-    return item;
+    DiagramPainter(*painter, m_look).diagram(m_backdrop);
 }
 
 void DiagramScene::noteSelection()

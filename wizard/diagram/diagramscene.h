@@ -7,7 +7,6 @@
 
 namespace das {
 
-class BackdropItem;
 class BoxItem;
 
 /// Shows the primitives of a drawing; nodes and services can be selected, one at a time.
@@ -21,6 +20,7 @@ public:
 
     /// A box of the same id stays selected.
     void setDiagram(const TopologyDiagram &diagram);
+    const DiagramLook &look() const { return m_look; }
     void setLook(const DiagramLook &look);
 
     /// The id of the selected box; empty: none.
@@ -35,18 +35,17 @@ signals:
     void selectedBoxChanged(const QString &id);
     void boxActivated(const QString &id);
 
+protected:
+    void drawBackground(QPainter *painter, const QRectF &rect) override;
+
 private:
-    BoxItem *addBox(const QString &id);
     void noteSelection();
 
     DiagramLook m_look;
-    BackdropItem *m_backdrop;
+    TopologyDiagram m_backdrop; ///< what is not selectable: frame, lanes, links and their texts
     QHash<QString, BoxItem *> m_boxes;
     QStringList m_order; ///< of the drawing
     QString m_selected;
 };
-
-/// The nearest of `boxes` that lies wholly in the direction of an arrow key; -1: none.
-qsizetype nearestBox(const QRectF &from, Qt::Key arrow, const QList<QRectF> &boxes);
 
 } // namespace das
