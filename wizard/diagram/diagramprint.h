@@ -1,6 +1,7 @@
 #pragma once
 
 #include "diagram/diagramexport.h"
+#include "support/result.h"
 
 #include <functional>
 

@@ -1,5 +1,6 @@
 #include "diagram/diagramtoolbar.h"
 
+#include "diagram/diagramview.h"
 #include "look/icons.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
@@ -29,8 +30,9 @@ void popUpBelow(QMenu *menu, const QWidget *button)
 
 } // namespace
 
-DiagramToolBar::DiagramToolBar(QWidget *parent)
-    : ToolRow(parent),
+DiagramToolBar::DiagramToolBar(DiagramView &view)
+    : ToolRow(nullptr),
+      m_view(view),
       m_progress(new ElidedLabel(1, ElidedLabel::Ink::Secondary))
 {
     auto *row = newLayout<QHBoxLayout>(this, 1.0 / 6);
@@ -45,19 +47,14 @@ DiagramToolBar::DiagramToolBar(QWidget *parent)
     row->addWidget(m_progress, 1);
     addTabs();
     setWithWords({m_print, m_export, m_testAll});
+    connect(&view, &DiagramView::zoomChanged, this, &DiagramToolBar::showZoom);
+    showZoom();
 }
 
-void DiagramToolBar::showZoom(qreal zoom, bool isFit)
+void DiagramToolBar::showZoom()
 {
-    m_zoom->setText(isFit ? tr("Fit") : percentText(qRound(zoom * kPercent)));
+    m_zoom->setText(m_view.isFit() ? tr("Fit") : percentText(qRound(m_view.zoom() * kPercent)));
     m_zoom->setAccessibleName(tr("Zoom: %1").arg(m_zoom->text()));
-}
-
-void DiagramToolBar::setView(View view)
-{
-    m_tabs->setCurrentIndex(view);
-    for (QToolButton *button : {m_zoomOut, m_zoom, m_zoomIn})
-        button->setEnabled(view == Drawing);
 }
 
 void DiagramToolBar::showTests(bool isRunning, bool hasTargets, const QString &text)
@@ -118,14 +115,14 @@ void DiagramToolBar::addZoom()
         button->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_zoomOut->setToolTip(tr("Zoom out (Ctrl+-)"));
     m_zoomIn->setToolTip(tr("Zoom in (Ctrl++)"));
-    connect(m_zoomOut, &QToolButton::clicked, this, &DiagramToolBar::zoomOutRequested);
-    connect(m_zoomIn, &QToolButton::clicked, this, &DiagramToolBar::zoomInRequested);
+    connect(m_zoomOut, &QToolButton::clicked, &m_view, &DiagramView::zoomOut);
+    connect(m_zoomIn, &QToolButton::clicked, &m_view, &DiagramView::zoomIn);
     auto *menu = new QMenu(this);
     menu->setObjectName(u"zoomMenu"_s);
-    menu->addAction(tr("&Fit"), this, &DiagramToolBar::fitRequested);
+    menu->addAction(tr("&Fit"), &m_view, &DiagramView::fit);
     for (const int percent : {kPercent, 2 * kPercent})
         menu->addAction(percentText(percent), this, [this, percent] {
-            emit zoomRequested(static_cast<qreal>(percent) / kPercent);
+            m_view.setZoom(static_cast<qreal>(percent) / kPercent);
         });
     connect(m_zoom, &QToolButton::clicked, menu, [this, menu] { popUpBelow(menu, m_zoom); });
 }
@@ -153,11 +150,16 @@ void DiagramToolBar::addExport()
 
 void DiagramToolBar::addTabs()
 {
-    m_tabs = newTabBar(u"topologyTabs"_s, tr("View of the cluster"), {tr("Drawing"), tr("Table")});
-    m_tabs->setTabIcon(Drawing, icon(u"drawing"_s));
-    m_tabs->setTabIcon(Table, icon(u"table"_s));
-    static_cast<QHBoxLayout *>(layout())->addWidget(m_tabs, 0, Qt::AlignBottom);
-    connect(m_tabs, &QTabBar::currentChanged, this, &DiagramToolBar::viewChosen);
+    QTabBar *tabs =
+        newTabBar(u"topologyTabs"_s, tr("View of the cluster"), {tr("Drawing"), tr("Table")});
+    tabs->setTabIcon(0, icon(u"drawing"_s));
+    tabs->setTabIcon(1, icon(u"table"_s));
+    static_cast<QHBoxLayout *>(layout())->addWidget(tabs, 0, Qt::AlignBottom);
+    connect(tabs, &QTabBar::currentChanged, this, [this](int view) {
+        emit viewChosen(view);
+        for (QToolButton *button : {m_zoomOut, m_zoom, m_zoomIn})
+            button->setEnabled(view == 0);
+    });
 }
 
 } // namespace das

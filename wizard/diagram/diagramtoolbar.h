@@ -3,12 +3,11 @@
 #include "diagram/diagramexport.h"
 #include "widgets/toolrow.h"
 
-class QMenu;
-class QTabBar;
 class QToolButton;
 
 namespace das {
 
+class DiagramView;
 class ElidedLabel;
 
 /// The row above the drawing: zoom, export, print, and the tabs Drawing and Table.
@@ -16,12 +15,9 @@ class DiagramToolBar : public ToolRow {
     Q_OBJECT
 
 public:
-    enum View : quint8 { Drawing, Table };
+    /// Its zoom is that of `view`.
+    explicit DiagramToolBar(DiagramView &view);
 
-    explicit DiagramToolBar(QWidget *parent = nullptr);
-
-    void showZoom(qreal zoom, bool isFit);
-    void setView(View view);
     /// The button that tests the connections; `text`: where the test stands, empty to leave what
     /// the line says.
     void showTests(bool isRunning, bool hasTargets, const QString &text);
@@ -31,21 +27,19 @@ public:
 
 signals:
     void testAllRequested();
-    void zoomInRequested();
-    void zoomOutRequested();
-    void zoomRequested(qreal zoom);
-    void fitRequested();
     void exportRequested(das::ExportFormat format);
     void printRequested();
-    void viewChosen(int view);
+    void viewChosen(int view); ///< 0: the drawing, 1: the table
 
 private:
     QToolButton *addButton(const QString &iconName, const QString &text, const QString &objectName);
     void addTestAll();
     void addZoom();
+    void showZoom();
     void addExport();
     void addTabs();
 
+    DiagramView &m_view;
     QToolButton *m_testAll = nullptr;
     QToolButton *m_zoomOut = nullptr;
     QToolButton *m_zoom = nullptr;
@@ -53,7 +47,6 @@ private:
     QToolButton *m_export = nullptr;
     QToolButton *m_print = nullptr;
     ElidedLabel *m_progress;
-    QTabBar *m_tabs = nullptr;
     bool m_isTesting = false;
 };
 

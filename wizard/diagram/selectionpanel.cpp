@@ -56,26 +56,28 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     row->addWidget(m_goTo, 0, Qt::AlignVCenter);
     connect(m_fix, &QPushButton::clicked, this, &SelectionPanel::fixRequested);
     connect(m_goTo, &QPushButton::clicked, this, &SelectionPanel::goToRequested);
-    showDetails({});
+    showNothing();
 }
 
-void SelectionPanel::showDetails(const std::optional<BoxDetails> &details)
+void SelectionPanel::showNothing()
 {
-    const Issue *issue = details && details->issue ? &*details->issue : nullptr;
-    m_icon->setVisible(issue != nullptr);
-    m_issue->setVisible(issue != nullptr);
-    m_fix->setVisible(issue != nullptr && issue->fix.apply);
-    m_goTo->setVisible(details.has_value());
-    if (!details) {
-        m_name->setText(tr("Nothing selected"));
-        m_ports->setText(tr("Select a box to see its values. Press Enter to edit them."));
-        return;
-    }
-    m_name->setText(details->address.isEmpty() ? details->name
-                                               : details->name + u"   "_s + details->address);
-    m_ports->setText(details->ports);
-    m_goTo->setText(details->goToText);
-    if (issue == nullptr)
+    for (QWidget *part : QWidgetList{m_icon, m_issue, m_fix, m_goTo})
+        part->hide();
+    m_name->setText(tr("Nothing selected"));
+    m_ports->setText(tr("Select a box to see its values. Press Enter to edit them."));
+}
+
+void SelectionPanel::showBox(const TopologyRow &row, const QString &ports, const QString &goToText,
+                             const std::optional<Issue> &issue)
+{
+    m_icon->setVisible(issue.has_value());
+    m_issue->setVisible(issue.has_value());
+    m_fix->setVisible(issue && issue->fix.apply);
+    m_goTo->show();
+    m_name->setText(row.address.isEmpty() ? row.name : row.name + u"   "_s + row.address);
+    m_ports->setText(ports);
+    m_goTo->setText(goToText);
+    if (!issue)
         return;
     m_icon->setIcon(iconNameOf(issue->severity));
     m_issue->setText(issue->message, wholeText(*issue));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/issue.h"
+#include "topology/topologytable.h"
 #include "widgets/panel.h"
 
 #include <optional>
@@ -12,15 +13,6 @@ namespace das {
 class ElidedLabel;
 class StateIcon;
 
-/// What is shown of a box of the drawing.
-struct BoxDetails {
-    QString name;
-    QString address;
-    QString ports;    ///< and what else there is to say, in sentences
-    QString goToText; ///< "&Go to node"
-    std::optional<Issue> issue;
-};
-
 /// The selected box, its issue, its effective ports and the ways on; three lines high at all
 /// times, so that nothing jumps.
 class SelectionPanel : public Panel {
@@ -29,8 +21,10 @@ class SelectionPanel : public Panel {
 public:
     explicit SelectionPanel(QWidget *parent = nullptr);
 
-    /// Without details nothing is selected.
-    void showDetails(const std::optional<BoxDetails> &details);
+    /// `ports`: and what else there is to say, in sentences. `goToText`: "&Go to node".
+    void showBox(const TopologyRow &row, const QString &ports, const QString &goToText,
+                 const std::optional<Issue> &issue);
+    void showNothing();
 
 signals:
     void fixRequested();

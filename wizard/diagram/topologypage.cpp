@@ -49,9 +49,9 @@ TopologyPage::TopologyPage(PlanSession &session)
     : PlanPage(session, {stepTitle(u"topology"_s), tr("Review the cluster before you deploy it.")},
                {u"remark"_s}),
       m_tests(ConnectionTests::of(session)),
-      m_tools(new DiagramToolBar),
-      m_views(new QStackedWidget),
       m_view(new DiagramView),
+      m_tools(new DiagramToolBar(*m_view)),
+      m_views(new QStackedWidget),
       m_table(new TopologyTableView),
       m_panel(new SelectionPanel)
 {
@@ -66,7 +66,6 @@ TopologyPage::TopologyPage(PlanSession &session)
     body()->addLayout(stack, 1);
     body()->addWidget(m_panel);
     addRemark();
-    connectTools();
     connect(&m_view->boxes(), &DiagramScene::selectedBoxChanged, this, &TopologyPage::select);
     connect(&m_view->boxes(), &DiagramScene::boxActivated, this, &TopologyPage::goTo);
     connect(m_table, &TopologyTableView::selectedBoxChanged, this, &TopologyPage::select);
@@ -74,6 +73,9 @@ TopologyPage::TopologyPage(PlanSession &session)
     connect(m_panel, &SelectionPanel::goToRequested, this, [this] { goTo(m_selected); });
     connect(m_panel, &SelectionPanel::fixRequested, this, &TopologyPage::fixSelected);
     connect(m_tools, &DiagramToolBar::testAllRequested, this, &TopologyPage::testOrStop);
+    connect(m_tools, &DiagramToolBar::viewChosen, m_views, &QStackedWidget::setCurrentIndex);
+    connect(m_tools, &DiagramToolBar::exportRequested, this, &TopologyPage::exportTo);
+    connect(m_tools, &DiagramToolBar::printRequested, this, &TopologyPage::print);
     connect(&m_tests, &ConnectionTests::changed, this, [this] {
         if (isVisible())
             reload();
@@ -122,7 +124,12 @@ void TopologyPage::load(const ClusterPlan &plan)
         return;
     if (m_remark->text().trimmed() != plan.remark)
         m_remark->setText(plan.remark);
-    redraw();
+    const ProductProfile *profile = session().profile();
+    m_state = withReports(topologyState(plan, session().issues()), plan, m_tests.reports());
+    m_rows = topologyTable(plan, profile, m_state);
+    m_view->setDiagram(layoutTopology(plan, profile, m_state));
+    m_table->setRows(m_rows);
+    showSelection();
     showTests();
 }
 
@@ -153,35 +160,6 @@ bool TopologyPage::focusWhere(const QString &where)
         return false;
     m_remark->setFocus(Qt::OtherFocusReason);
     return true;
-}
-
-void TopologyPage::redraw()
-{
-    const ProductProfile *profile = session().profile();
-    m_state = withReports(topologyState(plan(), session().issues()), plan(), m_tests.reports());
-    m_rows = topologyTable(plan(), profile, m_state);
-    m_view->setDiagram(layoutTopology(plan(), profile, m_state));
-    m_table->setRows(m_rows);
-    showSelection();
-}
-
-void TopologyPage::connectTools()
-{
-    connect(m_tools, &DiagramToolBar::zoomInRequested, m_view, &DiagramView::zoomIn);
-    connect(m_tools, &DiagramToolBar::zoomOutRequested, m_view, &DiagramView::zoomOut);
-    connect(m_tools, &DiagramToolBar::zoomRequested, m_view, &DiagramView::setZoom);
-    connect(m_tools, &DiagramToolBar::fitRequested, m_view, &DiagramView::fit);
-    const auto showZoom = [this] { m_tools->showZoom(m_view->zoom(), m_view->isFit()); };
-    connect(m_view, &DiagramView::zoomChanged, m_tools, showZoom);
-    showZoom();
-    connect(m_tools, &DiagramToolBar::viewChosen, this, &TopologyPage::showView);
-    connect(m_tools, &DiagramToolBar::exportRequested, this, &TopologyPage::exportTo);
-    connect(m_tools, &DiagramToolBar::printRequested, this, [this] {
-        askToPrint(window(), sheet(), [this](const std::function<Result<>()> &job) {
-            run(job, tr("Printing"), tr("Sent to the printer"),
-                tr("The drawing cannot be printed"));
-        });
-    });
 }
 
 void TopologyPage::testOrStop()
@@ -225,7 +203,13 @@ void TopologyPage::select(const QString &boxId)
 void TopologyPage::showSelection()
 {
     const TopologyRow *row = rowOf(m_selected);
-    m_panel->showDetails(row == nullptr ? std::nullopt : std::optional(detailsOf(*row)));
+    if (row == nullptr)
+        return m_panel->showNothing();
+    const std::optional<Issue> tested = testedIssueOf(*row);
+    const QString hint = tested && !tested->detail.isEmpty() ? tested->detail + u". "_s : QString();
+    m_panel->showBox(*row, hint + portsOf(*row),
+                     nodeIndexOf(*row) >= 0 ? tr("&Go to node") : tr("&Go to service"),
+                     issueOf(*row));
 }
 
 void TopologyPage::goTo(const QString &boxId)
@@ -246,12 +230,6 @@ void TopologyPage::fixSelected()
     m_views->currentWidget()->setFocus(); // the button goes with the issue
     if (issue)
         session().applyFix(*issue);
-}
-
-void TopologyPage::showView(int view)
-{
-    m_views->setCurrentIndex(view);
-    m_tools->setView(static_cast<DiagramToolBar::View>(view));
 }
 
 const TopologyRow *TopologyPage::rowOf(const QString &boxId) const
@@ -299,14 +277,6 @@ std::optional<Issue> TopologyPage::testedIssueOf(const TopologyRow &row) const
     return issue;
 }
 
-BoxDetails TopologyPage::detailsOf(const TopologyRow &row) const
-{
-    const std::optional<Issue> tested = testedIssueOf(row);
-    const QString hint = tested ? tested->detail : QString();
-    return {row.name, row.address, hint.isEmpty() ? portsOf(row) : hint + u". "_s + portsOf(row),
-            nodeIndexOf(row) >= 0 ? tr("&Go to node") : tr("&Go to service"), issueOf(row)};
-}
-
 QString TopologyPage::portsOf(const TopologyRow &row) const
 {
     if (const NodePlan node = plan().nodes.value(nodeIndexOf(row)); nodeIndexOf(row) >= 0) {
@@ -335,15 +305,24 @@ DiagramSheet TopologyPage::sheet() const
     return {plan(), session().profile(), notes, QApplication::font(), origin};
 }
 
+void TopologyPage::print()
+{
+    askToPrint(window(), sheet(), [this](const std::function<Result<>()> &job) {
+        run(job, tr("Printing"), tr("Sent to the printer"), tr("The drawing cannot be printed"));
+    });
+}
+
 void TopologyPage::exportTo(ExportFormat format)
 {
     const bool isReport = format == ExportFormat::HtmlReport || format == ExportFormat::PdfReport;
     const QString suffix = suffixOf(format);
     const auto write = [this, format, content = sheet()](const QString &path) {
         const QString name = QFileInfo(path).fileName();
-        run([format, content,
-             path] { return writeFile(path, exported(format, content), kPublicFile); },
-            tr("Exporting"), tr("Exported as %1").arg(name), tr("%1 cannot be written").arg(name));
+        const auto job = [format, content, path] {
+            return writeFile(path, exported(format, content), kPublicFile);
+        };
+        run(job, tr("Exporting"), tr("Exported as %1").arg(name),
+            tr("%1 cannot be written").arg(name));
     };
     dialogs().saveFile(isReport ? tr("Export report") : tr("Export drawing"),
                        tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix), u"drawings"_s,

@@ -4,6 +4,7 @@
 #include "diagram/diagramexport.h"
 #include "diagram/selectionpanel.h"
 #include "page/planpage.h"
+#include "support/result.h"
 #include "topology/topologystate.h"
 #include "topology/topologytable.h"
 
@@ -34,25 +35,22 @@ protected:
 
 private:
     void addRemark();
-    void connectTools();
     void testOrStop();
     void showTests();
-    void redraw();
     void select(const QString &boxId);
     void showSelection();
     void goTo(const QString &boxId);
     void fixSelected();
-    void showView(int view);
 
     int serviceCount() const;
     QString testsText(const ConnectionCounts &counts) const;
     const TopologyRow *rowOf(const QString &boxId) const;
     std::optional<Issue> issueOf(const TopologyRow &row) const;
     std::optional<Issue> testedIssueOf(const TopologyRow &row) const;
-    BoxDetails detailsOf(const TopologyRow &row) const;
     QString portsOf(const TopologyRow &row) const;
 
     DiagramSheet sheet() const;
+    void print();
     /// Asks for a file and writes it, or nothing of it, in a thread of its own.
     void exportTo(ExportFormat format);
     /// Runs the job in a worker thread.
@@ -60,9 +58,9 @@ private:
              const QString &failed);
 
     ConnectionTests &m_tests;
+    DiagramView *m_view;
     DiagramToolBar *m_tools;
     QStackedWidget *m_views;
-    DiagramView *m_view;
     TopologyTableView *m_table;
     SelectionPanel *m_panel;
     QLineEdit *m_remark = nullptr;
