@@ -48,7 +48,6 @@ add_library(das_wizard STATIC
     diagram/reportexport.cpp
     diagram/selectionpanel.cpp
     diagram/topologypage.cpp
-    diagram/topologytablemodel.cpp
     diagram/topologytableview.cpp
     eventstore/eventstorepage.cpp
     eventstore/hadoophosts.cpp

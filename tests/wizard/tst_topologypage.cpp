@@ -6,7 +6,6 @@
 #include "diagram/diagramscene.h"
 #include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
-#include "diagram/topologytablemodel.h"
 #include "diagram/topologytableview.h"
 #include "page/planpage.h"
 #include "widgets/elidedlabel.h"
@@ -394,25 +393,27 @@ private slots:
 
     void table_model_is_consistent()
     {
-        TopologyTableModel model;
-        const QAbstractItemModelTester tester(&model);
+        TopologyTableView table;
+        const QAbstractItemModelTester tester(table.model());
         const ClusterPlan plan = sharedAddress();
         const auto rows = [](const ClusterPlan &p) {
             return topologyTable(p, nullptr, topologyState(p, {}));
         };
-        model.setRows(rows(plan));
-        const QPersistentModelIndex kept = model.indexOfBox(u"node:receiver2"_s);
+        table.setRows(rows(plan));
+        table.selectBox(u"node:receiver2"_s);
+        const QPersistentModelIndex kept = table.currentIndex();
         ClusterPlan changed = plan;
         changed.nodes[1].ip = u"192.168.48.99"_s;
-        model.setRows(rows(changed));
+        table.setRows(rows(changed));
         QVERIFY(kept.isValid());
-        QCOMPARE(kept.sibling(kept.row(), TopologyTableModel::Address).data().toString(),
+        QCOMPARE(kept.sibling(kept.row(), TopologyTableView::Address).data().toString(),
                  u"192.168.48.99"_s);
         changed.nodes.removeFirst();
-        model.setRows(rows(changed));
-        QVERIFY(!model.indexOfBox(u"node:receiver1"_s).isValid());
-        model.setRows({});
-        QCOMPARE(model.rowCount(), 0);
+        table.setRows(rows(changed));
+        table.selectBox(u"node:receiver1"_s);
+        QVERIFY(table.selectedBox().isEmpty());
+        table.setRows({});
+        QCOMPARE(table.model()->rowCount(), 0);
     }
 
     void removed_node_is_no_longer_selected()
