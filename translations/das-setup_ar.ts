@@ -11924,7 +11924,11 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>عقد العنقود وخدماته</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>الاسم</translation>
@@ -11948,13 +11952,6 @@ before: %2</source>
     <message>
         <source>Issue</source>
         <translation>المشكلة</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>عقد العنقود وخدماته</translation>
     </message>
 </context>
 <context>

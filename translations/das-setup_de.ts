@@ -11572,7 +11572,11 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>Knoten und Dienste des Clusters</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>Name</translation>
@@ -11596,13 +11600,6 @@ vorher: %2</translation>
     <message>
         <source>Issue</source>
         <translation>Problem</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>Knoten und Dienste des Clusters</translation>
     </message>
 </context>
 <context>

@@ -11572,7 +11572,11 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>Nodos y servicios del clúster</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>Nombre</translation>
@@ -11596,13 +11600,6 @@ antes: %2</translation>
     <message>
         <source>Issue</source>
         <translation>Problema</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>Nodos y servicios del clúster</translation>
     </message>
 </context>
 <context>

@@ -11572,7 +11572,11 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>Nœuds et services du cluster</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>Nom</translation>
@@ -11596,13 +11600,6 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Issue</source>
         <translation>Problème</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>Nœuds et services du cluster</translation>
     </message>
 </context>
 <context>

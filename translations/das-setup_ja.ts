@@ -11484,7 +11484,11 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>クラスターのノードとサービス</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>名前</translation>
@@ -11508,13 +11512,6 @@ before: %2</source>
     <message>
         <source>Issue</source>
         <translation>問題</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>クラスターのノードとサービス</translation>
     </message>
 </context>
 <context>

@@ -11572,7 +11572,11 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>පොකුරේ නෝඩ සහ සේවා</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>නම</translation>
@@ -11596,13 +11600,6 @@ before: %2</source>
     <message>
         <source>Issue</source>
         <translation>ගැටලුව</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>පොකුරේ නෝඩ සහ සේවා</translation>
     </message>
 </context>
 <context>

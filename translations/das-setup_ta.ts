@@ -11572,7 +11572,11 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>கிளஸ்டரின் கணுக்களும் சேவைகளும்</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>பெயர்</translation>
@@ -11596,13 +11600,6 @@ before: %2</source>
     <message>
         <source>Issue</source>
         <translation>சிக்கல்</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>கிளஸ்டரின் கணுக்களும் சேவைகளும்</translation>
     </message>
 </context>
 <context>

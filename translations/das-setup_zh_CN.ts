@@ -11484,7 +11484,11 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::TopologyTableModel</name>
+    <name>das::TopologyTableView</name>
+    <message>
+        <source>Nodes and services of the cluster</source>
+        <translation>集群的节点和服务</translation>
+    </message>
     <message>
         <source>Name</source>
         <translation>名称</translation>
@@ -11508,13 +11512,6 @@ before: %2</source>
     <message>
         <source>Issue</source>
         <translation>问题</translation>
-    </message>
-</context>
-<context>
-    <name>das::TopologyTableView</name>
-    <message>
-        <source>Nodes and services of the cluster</source>
-        <translation>集群的节点和服务</translation>
     </message>
 </context>
 <context>

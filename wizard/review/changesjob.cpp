@@ -14,37 +14,17 @@ namespace das {
 
 namespace {
 
-/// Compares the files of one node after the other.
-class FileComparison {
-public:
-    struct Diffs {
-        FileDiff masked;
-        FileDiff shown;
-    };
-
-    Diffs of(const QString &nodeId, const FileChange &file)
-    {
-        const FileDiff masked = m_masked.of(nodeId, file);
-        const bool hasSecret = masked.unified.contains(kMaskedPassword);
-        return {masked, hasSecret ? m_shown.of(nodeId, file) : masked};
-    }
-
-private:
-    NodeDiffs m_masked{Passwords::Masked};
-    NodeDiffs m_shown{Passwords::Shown};
-};
-
-FilePreview filePreview(const FileChange &file, const FileComparison::Diffs &diffs,
+FilePreview filePreview(const FileChange &file, const FileDiff &masked, const FileDiff &shown,
                         SharedTexts &texts)
 {
     FilePreview preview{.path = file.path,
                         .size = file.after.size(),
                         .isNew = file.isNew,
                         .isBinary = file.isBinary,
-                        .added = diffs.masked.added,
-                        .removed = diffs.masked.removed,
-                        .masked = texts.add(diffs.masked.unified),
-                        .shown = texts.add(diffs.shown.unified),
+                        .added = masked.added,
+                        .removed = masked.removed,
+                        .masked = texts.add(masked.unified),
+                        .shown = texts.add(shown.unified),
                         .changes = {}};
     preview.changes.reserve(file.changes.size());
     for (const Change &change : file.changes)
@@ -57,26 +37,36 @@ FilePreview filePreview(const FileChange &file, const FileComparison::Diffs &dif
     return preview;
 }
 
+/// Compares the files of one node after the other, and adds each to the preview.
+NodeTask comparison(ClusterPreview &preview)
+{
+    return
+        [&preview, masking = NodeDiffs(Passwords::Masked), showing = NodeDiffs(Passwords::Shown)](
+            int /*index*/, const NodeChanges &changes,
+            const CancelCheck & /*isCancelled*/) mutable -> Result<JobEnd> {
+            QList<FileDiff> masked;
+            QList<FileDiff> shown;
+            for (const FileChange &file : changes.files) {
+                masked.append(masking.of(changes.nodeId, file));
+                const bool hasSecret = masked.last().unified.contains(kMaskedPassword);
+                shown.append(hasSecret ? showing.of(changes.nodeId, file) : masked.last());
+            }
+            return [&preview, changes, masked, shown] {
+                NodePreview &node = preview.nodes.emplaceBack();
+                node.nodeId = changes.nodeId;
+                for (qsizetype i = 0; i < masked.size(); ++i)
+                    node.files.append(
+                        filePreview(changes.files[i], masked[i], shown[i], preview.texts));
+            };
+        };
+}
+
 Result<ClusterPreview> previewOf(const ClusterWork &work, const Progress &begin)
 {
     const QList<NodeStart> starts =
         work.source.isEmpty() ? startsAsTheyAre(work) : startsOfBundles(work);
     ClusterPreview preview;
-    const auto newTask = [&preview]() -> NodeTask {
-        return [&preview, compared = std::make_shared<FileComparison>()](
-                   int /*index*/, const NodeChanges &changes,
-                   const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
-            QList<FileComparison::Diffs> diffs;
-            for (const FileChange &file : changes.files)
-                diffs.append(compared->of(changes.nodeId, file));
-            return [&preview, changes, diffs] {
-                NodePreview &node = preview.nodes.emplaceBack();
-                node.nodeId = changes.nodeId;
-                for (qsizetype i = 0; i < diffs.size(); ++i)
-                    node.files.append(filePreview(changes.files[i], diffs[i], preview.texts));
-            };
-        };
-    };
+    const auto newTask = [&preview] { return comparison(preview); };
     if (const Result<> done = forEachNode(work, starts, newTask, begin); !done)
         return tl::unexpected(done.error());
     ClusterPlan plan = work.plan;

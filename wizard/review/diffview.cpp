@@ -27,25 +27,9 @@ QString withDots(QString text)
 
 } // namespace
 
-/// The viewport margin at the left of a DiffView.
-class DiffGutter : public QWidget {
-public:
-    explicit DiffGutter(DiffView *view) : QWidget(view), m_view(view) {}
-
-protected:
-    void paintEvent(QPaintEvent *event) override
-    {
-        QPainter painter(this);
-        m_view->paintGutter(painter, event->rect());
-    }
-    void wheelEvent(QWheelEvent *event) override { event->ignore(); }
-
-private:
-    DiffView *m_view;
-};
-
-DiffView::DiffView(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new DiffGutter(this))
+DiffView::DiffView(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new QWidget(this))
 {
+    m_gutter->installEventFilter(this);
     setReadOnly(true);
     setLayoutDirection(Qt::LeftToRight);        // code, in every language
     setWordWrapMode(QTextOption::WrapAnywhere); // a URL has no blank
@@ -117,6 +101,14 @@ void DiffView::changeEvent(QEvent *event)
         markLines();
     if (event->type() == QEvent::ApplicationFontChange)
         applyFont();
+}
+
+bool DiffView::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched != m_gutter || event->type() != QEvent::Paint)
+        return QPlainTextEdit::eventFilter(watched, event);
+    paintGutter(static_cast<QPaintEvent *>(event)->rect());
+    return true;
 }
 
 void DiffView::setRows(const FileDiff &diff)
@@ -263,8 +255,9 @@ void DiffView::placeGutter()
     m_gutter->setGeometry(inside.left(), inside.top(), gutterWidth(), inside.height());
 }
 
-void DiffView::paintGutter(QPainter &painter, const QRect &dirty) const
+void DiffView::paintGutter(const QRect &dirty) const
 {
+    QPainter painter(m_gutter);
     painter.fillRect(dirty, palette().color(QPalette::Base));
     painter.setFont(font());
     QTextBlock block = firstVisibleBlock();

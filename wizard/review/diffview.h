@@ -31,10 +31,9 @@ signals:
 protected:
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    friend class DiffGutter;
-
     enum class RowKind : quint8 { Heading, Context, Removed, Added };
     /// A line on the screen.
     struct Row {
@@ -64,13 +63,13 @@ private:
     void placeGutter();
     int numberWidth() const;
     int gutterWidth() const;
-    void paintGutter(QPainter &painter, const QRect &dirty) const;
+    void paintGutter(const QRect &dirty) const;
     void paintGutterRow(QPainter &painter, const QRect &row, int number) const;
 
     QList<Row> m_rows;
     QList<Span> m_changes;
     QList<QTextEdit::ExtraSelection> m_selections;
-    QWidget *m_gutter;
+    QWidget *m_gutter; ///< in the viewport margin at the left
     int m_current = -1;
 };
 
