@@ -15,14 +15,14 @@ constexpr qint64 kHarmfulMs = 30'000;
 
 } // namespace
 
-ClockIssue clockDifference(const QString &server, const QDateTime &theirs, const QDateTime &ours,
-                           std::chrono::milliseconds resolution)
+CheckResult clockDifference(const QString &server, const QDateTime &theirs, const QDateTime &ours,
+                            std::chrono::milliseconds resolution)
 {
     // A coarse clock says the time at which its unit began.
     const qint64 begin = ours.msecsTo(theirs);
     const qint64 end = begin + resolution.count();
     const qint64 difference = begin > 0 ? begin : std::min<qint64>(0, end);
-    ClockIssue issue;
+    CheckResult issue;
     issue.facts.insert(u"differenceMs"_s, difference);
     const QString seconds = secondsText(std::chrono::milliseconds(std::abs(difference)));
     if (std::abs(difference) <= kNoticeableMs) {

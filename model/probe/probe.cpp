@@ -33,6 +33,11 @@ ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
     m_clock.start();
 }
 
+ProbeRun ProbeRun::part(std::chrono::milliseconds budget) const
+{
+    return {m_task, budget, {}, [this] { return isCancelled(); }};
+}
+
 int ProbeRun::remainingMs() const
 {
     if (isCancelled())
@@ -70,6 +75,13 @@ void ProbeRun::skipRest(const QString &why)
         if (!done.contains(check.id))
             report(check.id, ProbeStatus::Skipped, why);
     }
+}
+
+void ProbeRun::giveUp(const QString &check, const ProbeFault &fault, const QString &why,
+                      const QJsonObject &facts)
+{
+    report(check, ProbeStatus::Failed, fault.summary, fault.hint, facts);
+    skipRest(why);
 }
 
 QString ProbeRun::quoted(const QString &foreign) const

@@ -11,6 +11,8 @@
 #include <QString>
 #include <QStringList>
 
+#include <tl/expected.hpp>
+
 #include <chrono>
 #include <functional>
 
@@ -36,6 +38,23 @@ struct ProbeReport {
     QJsonObject facts; ///< what the target said about itself
     std::chrono::milliseconds took{};
 };
+
+/// One answer of a check.
+struct CheckResult {
+    ProbeStatus status = ProbeStatus::Passed;
+    QString summary;
+    QString hint = {};
+    QJsonObject facts = {};
+};
+
+/// What failed, and what to do about it.
+struct ProbeFault {
+    QString summary;
+    QString hint = {};
+};
+/// What a server told, or why it did not.
+template <typename T>
+using ProbeResult = tl::expected<T, ProbeFault>;
 
 /// A check that a task will make.
 struct ProbeCheck {
@@ -77,8 +96,12 @@ class ProbeRun {
 public:
     using Sink = std::function<void(const ProbeReport &)>;
 
+    /// Without a sink nothing may be reported.
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
              CancelCheck isCancelled = {});
+
+    /// A run for some steps of this one, with a budget of its own and no sink; cancelled with it.
+    ProbeRun part(std::chrono::milliseconds budget) const;
 
     std::chrono::milliseconds budget() const { return m_budget; }
     /// What is left of the budget in milliseconds; 0 once it is used up or the run was cancelled.
@@ -94,6 +117,9 @@ public:
                 const QString &hint = {}, const QJsonObject &facts = {});
     /// Reports every check that has none yet as skipped; `why` says what kept them from being made.
     void skipRest(const QString &why);
+    /// Reports the check as failed, and skips the rest.
+    void giveUp(const QString &check, const ProbeFault &fault, const QString &why,
+                const QJsonObject &facts = {});
 
     /// Text from outside, fit to stand in a report: one line, of at most 200 characters, without
     /// what looks like one of the task's passwords.

@@ -180,81 +180,62 @@ void ProbeSocket::fail(SocketFailure failure)
     m_failure = m_run.isCancelled() ? SocketFailure::Cancelled : failure;
 }
 
-QString ProbeSocket::summary(const QString &protocol) const
+ProbeFault ProbeSocket::fault(const QString &protocol) const
 {
     const QString target = hostPort(m_host, m_port);
     const QString budget = secondsText(m_run.budget());
-    switch (m_failure) {
-    case SocketFailure::None:
-        return {};
-    case SocketFailure::NoAddress:
-        return m_reason;
-    case SocketFailure::Refused:
-        return Text::tr("%1 refuses the connection").arg(target);
-    case SocketFailure::Filtered:
-        return Text::tr("%1 did not respond within %2").arg(target, budget);
-    case SocketFailure::Unreachable:
-        return Text::tr("%1 cannot be reached: %2").arg(target, m_reason);
-    case SocketFailure::Silent:
-        return Text::tr("%1 accepts the connection, but does not respond within %2")
-            .arg(target, budget);
-    case SocketFailure::Slow:
-        return Text::tr("%1 is too slow: not finished within %2").arg(target, budget);
-    case SocketFailure::Closed:
-        return Text::tr("%1 closes the connection before the %2 handshake").arg(target, protocol);
-    case SocketFailure::Cancelled:
-        return Text::tr("Stopped");
-    case SocketFailure::Other:
-        break;
-    }
-    return Text::tr("%1: %2").arg(target, m_reason);
-}
-
-QString ProbeSocket::hint() const
-{
-    switch (m_failure) {
-    case SocketFailure::None:
-    case SocketFailure::Cancelled:
-        return {};
-    case SocketFailure::NoAddress:
-        return Text::tr("Check the spelling, or add its address to the hosts table of the plan");
-    case SocketFailure::Refused:
-        return Text::tr(
-            "Check the port, and whether the server is running and listens on that address");
-    case SocketFailure::Filtered:
-    case SocketFailure::Unreachable:
-        return Text::tr("Check the address %1, the firewall, and whether the host is running")
+    const QString checkWay =
+        Text::tr("Check the address %1, the firewall, and whether the host is running")
             .arg(m_address);
+    const QString checkLoad =
+        Text::tr("Check the port and the load of the server, or allow more time for the test");
+    switch (m_failure) {
+    case SocketFailure::None:
+        return {};
+    case SocketFailure::NoAddress:
+        return {m_reason,
+                Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
+    case SocketFailure::Refused:
+        return {
+            Text::tr("%1 refuses the connection").arg(target),
+            Text::tr(
+                "Check the port, and whether the server is running and listens on that address")};
+    case SocketFailure::Filtered:
+        return {Text::tr("%1 did not respond within %2").arg(target, budget), checkWay};
+    case SocketFailure::Unreachable:
+        return {Text::tr("%1 cannot be reached: %2").arg(target, m_reason), checkWay};
     case SocketFailure::Silent:
+        return {Text::tr("%1 accepts the connection, but does not respond within %2")
+                    .arg(target, budget),
+                checkLoad};
     case SocketFailure::Slow:
-        return Text::tr(
-            "Check the port and the load of the server, or allow more time for the test");
+        return {Text::tr("%1 is too slow: not finished within %2").arg(target, budget), checkLoad};
     case SocketFailure::Closed:
-        return Text::tr(
-            "Check the port, and whether the server allows connections from this computer");
+        return {
+            Text::tr("%1 closes the connection before the %2 handshake").arg(target, protocol),
+            Text::tr(
+                "Check the port, and whether the server allows connections from this computer")};
+    case SocketFailure::Cancelled:
+        return {Text::tr("Stopped")};
     case SocketFailure::Other:
         break;
     }
-    return Text::tr("Check host and port");
+    return {Text::tr("%1: %2").arg(target, m_reason), Text::tr("Check host and port")};
 }
 
 QString protocolOf(const QByteArray &bytes, const ProbeRun &run)
 {
-    struct Mark {
-        QByteArrayView begin;
-        const char *name;
-    };
-    static const QList<Mark> marks{{"HTTP/", "HTTP"},
-                                   {"SSH-", "SSH"},
-                                   {"\x15\x03", "TLS"},
-                                   {"\x16\x03", "TLS"},
-                                   {"( success (", "Subversion"}};
-    const auto known = std::ranges::find_if(
-        marks, [&bytes](const Mark &mark) { return bytes.startsWith(mark.begin); });
+    static const QMap<QByteArray, QString> byBeginning{{"HTTP/", u"HTTP"_s},
+                                                       {"SSH-", u"SSH"_s},
+                                                       {"\x15\x03", u"TLS"_s},
+                                                       {"\x16\x03", u"TLS"_s},
+                                                       {"( success (", u"Subversion"_s}};
+    for (auto it = byBeginning.cbegin(); it != byBeginning.cend(); ++it) {
+        if (bytes.startsWith(it.key()))
+            return Text::tr("it responds with %1").arg(*it);
+    }
     const QString said =
         run.quoted(QString::fromUtf8(bytes.first(std::min<qsizetype>(60, bytes.size()))));
-    if (known != marks.cend())
-        return Text::tr("it responds with %1").arg(QLatin1StringView(known->name));
     const bool isReadable = std::ranges::all_of(
         said, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
     return isReadable && !said.isEmpty() ? Text::tr("response: “%1”").arg(said)

@@ -49,13 +49,10 @@ public:
     bool hasBytes();
 
     SocketFailure failure() const { return m_failure; }
-    /// What went wrong, one sentence. `protocol`: what was expected there ("ZooKeeper").
-    QString summary(const QString &protocol) const;
-    /// What to do about it.
-    QString hint() const;
+    /// That failure in words. `protocol`: what was expected there ("ZooKeeper").
+    ProbeFault fault(const QString &protocol) const;
     /// The address that the host's name stood for.
     QString address() const { return m_address; }
-    int port() const { return m_port; }
 
 private:
     bool waitForBytes();

@@ -248,7 +248,7 @@ private slots:
         QFETCH(const unsigned, code);
         QFETCH(const QString, summary);
         QFETCH(const QString, hint);
-        const DatabaseFault fault = mySqlFault(code, u"SAID"_s, {u"%3%1"_s, u"db:3306"_s});
+        const ProbeFault fault = mySqlFault(code, u"SAID"_s, {u"%3%1"_s, u"db:3306"_s});
         QVERIFY2(fault.summary.contains(summary), qPrintable(fault.summary));
         QVERIFY2(fault.hint.contains(hint), qPrintable(fault.hint));
         if (code == 1820)

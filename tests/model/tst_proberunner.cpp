@@ -24,7 +24,7 @@ ProbeTask taskFor(int port)
                 ProbeSocket socket(run, u"127.0.0.1"_s, port);
                 const bool isAnswered = socket.connectToHost() && socket.read(1).size() == 1;
                 run.report(u"answers"_s, isAnswered ? ProbeStatus::Passed : ProbeStatus::Failed,
-                           socket.summary(u"test"_s), socket.hint());
+                           socket.fault(u"test"_s).summary, socket.fault({}).hint);
                 if (isAnswered)
                     run.report(u"signs-in"_s, ProbeStatus::Passed, u"yes"_s);
             }};

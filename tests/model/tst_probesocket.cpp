@@ -45,9 +45,9 @@ private slots:
         if (socket.connectToHost())
             socket.read(40);
         QCOMPARE(socket.failure(), expected);
-        QVERIFY2(socket.summary(u"MySQL"_s).contains(words),
-                 qPrintable(socket.summary(u"MySQL"_s)));
-        QCOMPARE(socket.hint().isEmpty(), expected == SocketFailure::None);
+        QVERIFY2(socket.fault(u"MySQL"_s).summary.contains(words),
+                 qPrintable(socket.fault(u"MySQL"_s).summary));
+        QCOMPARE(socket.fault({}).hint.isEmpty(), expected == SocketFailure::None);
         QCOMPARE_LT(clock.elapsed(), 400 + 1000);
     }
 
@@ -71,7 +71,7 @@ private slots:
         ProbeSocket socket(run, u"no-such-host.invalid"_s, 1);
         QVERIFY(!socket.connectToHost());
         QCOMPARE(socket.failure(), SocketFailure::NoAddress);
-        QVERIFY(socket.summary({}).contains(u"no-such-host.invalid"_s));
+        QVERIFY(socket.fault({}).summary.contains(u"no-such-host.invalid"_s));
     }
 
     /// The products start Java with IPv4 only.
@@ -93,8 +93,8 @@ private slots:
         ProbeSocket socket(run, host, server.serverPort());
         QVERIFY(!socket.connectToHost());
         QCOMPARE(socket.failure(), SocketFailure::NoAddress);
-        QVERIFY2(socket.summary({}).contains(host + u" has only an IPv6 address"_s),
-                 qPrintable(socket.summary({})));
+        QVERIFY2(socket.fault({}).summary.contains(host + u" has only an IPv6 address"_s),
+                 qPrintable(socket.fault({}).summary));
     }
 
     void the_hosts_table_of_the_plan_counts_before_the_resolver()

@@ -48,7 +48,8 @@ ProbeTask socketTask(const QString &probe, const QString &where, int port)
         if (socket.connectToHost() && socket.read(1).size() == 1)
             run.report(u"server"_s, Passed, u"It answers"_s, {}, {{u"version"_s, u"5.7.44-log"_s}});
         else
-            run.report(u"server"_s, Failed, socket.summary(u"MySQL"_s), socket.hint());
+            run.report(u"server"_s, Failed, socket.fault(u"MySQL"_s).summary,
+                       socket.fault({}).hint);
     };
     return task;
 }

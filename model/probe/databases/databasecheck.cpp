@@ -26,12 +26,14 @@ QString faultText(const char *words, const QString &said, const DatabaseCaller &
     return text;
 }
 
-DatabaseFault socketFault(const ProbeSocket &socket, const DatabaseType &type)
+ProbeFault slowServerFault(const QString &target, const ProbeRun &run)
 {
-    return {socket.summary(type.title), socket.hint()};
+    return {
+        Text::tr("%1 is too slow: not finished within %2").arg(target, secondsText(run.budget())),
+        Text::tr("Check the load of the server, or allow more time for the test")};
 }
 
-tl::unexpected<Error> failAs(const DatabaseFault &fault)
+tl::unexpected<Error> failAs(const ProbeFault &fault)
 {
     return fail(fault.hint.isEmpty() ? fault.summary : fault.summary + u". "_s + fault.hint);
 }
@@ -51,6 +53,21 @@ void report(ProbeRun &run, const QString &check, const CheckResult &verdict)
     run.report(check, verdict.status, verdict.summary, verdict.hint, facts);
 }
 
+void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
+                     const QString &remedy, const QJsonObject &facts)
+{
+    if (tlsMode.checksCertificate)
+        run.report(kTls, ProbeStatus::Warned,
+                   Text::tr("Encrypted with %1; the driver also checks the certificate, which this "
+                            "test does not")
+                       .arg(version),
+                   remedy, facts);
+    else
+        run.report(kTls, ProbeStatus::Passed,
+                   Text::tr("Encrypted with %1; the certificate is not checked").arg(version), {},
+                   facts);
+}
+
 QString localNumber(qsizetype value)
 {
     return QLocale().toString(value);
@@ -65,7 +82,8 @@ QString listed(const QStringList &names)
         .arg(names.first(kMaxCount).join(u", "_s), localNumber(names.size() - kMaxCount));
 }
 
-QString allAreThere(qsizetype databases, const QJsonObject &tableCounts)
+/// Says so, and how many tables they have; `tableCounts`: by database.
+static QString allAreThere(qsizetype databases, const QJsonObject &tableCounts)
 {
     QStringList filled;
     for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {

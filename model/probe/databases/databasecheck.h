@@ -13,14 +13,6 @@ inline const QString kServer = QStringLiteral("server");
 inline const QString kTls = QStringLiteral("tls");
 inline const QString kSignIn = QStringLiteral("sign-in");
 
-/// One answer of a check.
-struct CheckResult {
-    ProbeStatus status = ProbeStatus::Passed;
-    QString summary;
-    QString hint = {};
-    QJsonObject facts = {};
-};
-
 /// Who signed in where, for the words of a failure.
 struct DatabaseCaller {
     QString user;
@@ -28,18 +20,12 @@ struct DatabaseCaller {
     bool hasPassword = true; ///< one was given
 };
 
-/// What failed, and what to do about it.
-struct DatabaseFault {
-    QString summary;
-    QString hint = {};
-};
-
 /// Translates `words`, with %1 for the user, %2 for the server and %3 for what it said.
 QString faultText(const char *words, const QString &said, const DatabaseCaller &caller);
-/// Why a connection to a server of this kind came to nothing.
-DatabaseFault socketFault(const ProbeSocket &socket, const DatabaseType &type);
-/// The same for people who asked for no report.
-tl::unexpected<Error> failAs(const DatabaseFault &fault);
+/// The budget of the run was not enough for the server at `target`.
+ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
+/// A fault for people who asked for no report.
+tl::unexpected<Error> failAs(const ProbeFault &fault);
 
 /// What the URL options ask the driver to do.
 struct TlsMode {
@@ -59,12 +45,14 @@ QString databaseTarget(const DatabaseConnection &server);
 /// The facts are the server's own words.
 void report(ProbeRun &run, const QString &check, const CheckResult &verdict);
 
+/// Reports a connection that is encrypted; `remedy`: what makes a driver that checks the
+/// certificate accept it.
+void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
+                     const QString &remedy, const QJsonObject &facts);
+
 QString localNumber(qsizetype value);
 /// "a, b, c and 4 more"
 QString listed(const QStringList &names);
-
-/// Says so, and how many tables they have; `tableCounts`: by database.
-QString allAreThere(qsizetype databases, const QJsonObject &tableCounts);
 
 /// What is there of the plan's databases.
 struct FoundDatabases {

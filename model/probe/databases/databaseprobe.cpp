@@ -72,9 +72,7 @@ std::optional<QString> reachServer(ProbeRun &run, const DatabaseConnection &serv
                    Text::tr("%1 accepts connections").arg(databaseTarget(server)));
         return socket.address();
     }
-    const DatabaseFault fault = socketFault(socket, *server.type);
-    run.report(kServer, ProbeStatus::Failed, fault.summary, fault.hint);
-    run.skipRest(Text::tr("Requires the server"));
+    run.giveUp(kServer, socket.fault(server.type->title), Text::tr("Requires the server"));
     return std::nullopt;
 }
 

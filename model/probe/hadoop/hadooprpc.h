@@ -24,6 +24,12 @@ struct HadoopReply {
     QString message;
     int errorDetail = 0;
     QByteArray body; ///< the serialized answer of a call that succeeded
+
+    /// Whether the call failed with that exception: "StandbyException", without its package.
+    bool failedWith(QLatin1StringView exception) const
+    {
+        return status != HadoopStatus::Success && exceptionClass.section(u'.', -1) == exception;
+    }
 };
 
 /// The version of the IPC layer that Hadoop 2 and 3 speak.

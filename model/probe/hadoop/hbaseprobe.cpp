@@ -2,6 +2,7 @@
 
 #include "probe/hadoop/hadooprpc.h"
 #include "probe/hadoop/hbaseregistry.h"
+#include "probe/hadoop/zookeeperhandshake.h"
 #include "probe/hostaddress.h"
 #include "probe/probesocket.h"
 #include "probe/sidebyside.h"
@@ -16,27 +17,9 @@ namespace das {
 
 namespace {
 
-struct HBaseTarget {
-    QStringList quorum;
-    int port = 0;
-    QString master; ///< "host:port" of the plan; may be empty
-};
-
 /// Questions that HBase answers without any right, and only once it serves.
 constexpr HadoopMethod kAskMaster{"MasterService", "IsMasterRunning"};
 constexpr HadoopMethod kAskRegionServer{"AdminService", "GetServerInfo"};
-
-/// What is wrong with one of HBase's servers; an empty summary where nothing is.
-struct Trouble {
-    QString summary;
-    QString hint;
-};
-
-/// What names are good for, as found here.
-struct NameIssue {
-    QString unknown; ///< the name, if nothing knows it
-    QString differs; ///< "NAME is A here, B in the plan"
-};
 
 /// "a, b, c and 5 more".
 QString listText(const QStringList &items)
@@ -48,7 +31,8 @@ QString listText(const QStringList &items)
                : Text::tr("%1 and %2 more").arg(shown).arg(items.size() - kShown);
 }
 
-Trouble troubleOf(ProbeRun &run, const HBaseServer &server, const HadoopMethod &question)
+/// What is wrong with one of HBase's servers; an empty summary where nothing is.
+ProbeFault troubleOf(ProbeRun &run, const HBaseServer &server, const HadoopMethod &question)
 {
     const QString name = hostPort(server.host, server.port);
     ProbeSocket socket(run, server.host, server.port);
@@ -60,7 +44,7 @@ Trouble troubleOf(ProbeRun &run, const HBaseServer &server, const HadoopMethod &
     if (socket.failure() == SocketFailure::None)
         frame = size ? socket.read(*size) : socket.readUntil("\n", 60);
     if (socket.failure() != SocketFailure::None)
-        return {socket.summary(u"HBase"_s), socket.hint()};
+        return socket.fault(u"HBase"_s);
     const Result<QString> exception = parseHBaseAnswer(frame);
     if (!exception)
         return {Text::tr("%1 is not an HBase server: %2").arg(name, protocolOf(head + frame, run)),
@@ -74,28 +58,12 @@ Trouble troubleOf(ProbeRun &run, const HBaseServer &server, const HadoopMethod &
             Text::tr("Check its log. HBase waits while HDFS is in safe mode")};
 }
 
-bool checkZnodes(ProbeRun &run, const HBaseRegistry &registry)
-{
-    if (registry.master && registry.master->isText) {
-        run.report(u"znodes"_s, ProbeStatus::Failed,
-                   Text::tr("HBase is older than 0.96, which DAS does not support"),
-                   Text::tr("DAS needs HBase 1.1.2 or later"));
-        run.skipRest(Text::tr("HBase is too old"));
-        return false;
-    }
-    run.report(u"znodes"_s, ProbeStatus::Passed,
-               Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParent), {},
-               {{u"znodeParent"_s, QString(kHBaseParent)}});
-    return true;
-}
-
 /// HBase 1.1.2 or later (facts: event store, hbase).
 void checkVersion(ProbeRun &run, const HBaseRegistry &registry)
 {
-    if (registry.versions.isEmpty()) {
-        run.report(u"version"_s, ProbeStatus::Skipped, Text::tr("The HBase version is unknown"));
-        return;
-    }
+    if (registry.versions.isEmpty())
+        return run.report(u"version"_s, ProbeStatus::Skipped,
+                          Text::tr("The HBase version is unknown"));
     QStringList versions = registry.versions;
     std::ranges::sort(versions, {},
                       [](const QString &text) { return QVersionNumber::fromString(text); });
@@ -107,46 +75,34 @@ void checkVersion(ProbeRun &run, const HBaseRegistry &registry)
                {{u"version"_s, oldest}});
 }
 
-/// One name that HBase gives its clients: each node must find it, and find the same.
-NameIssue lookAtName(ProbeRun &run, const QString &name)
-{
-    const auto planned = run.task().hosts.constFind(name);
-    const Result<QStringList> here = resolveName(name, run);
-    if (planned == run.task().hosts.cend())
-        return {here ? QString() : name, {}};
-    if (!here || here->contains(*planned))
-        return {}; // each node gets the plan's line in its hosts file
-    return {{},
-            Text::tr("%1 is %2 on this computer, but %3 in the plan")
-                .arg(name, here->join(", "_L1), *planned)};
-}
-
+/// The names that HBase gives its clients: each node must find them, and find the same.
 bool checkNames(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList names = registry.hosts();
-    QList<NameIssue> issues(names.size());
+    QList<QStringList> here(names.size()); // the addresses of each on this computer
     // A resolver that hangs leaves time for the checks that follow.
     const std::chrono::milliseconds share(run.remainingMs() / 2);
     sideBySide(names.size(), [&](qsizetype i) {
-        ProbeRun part(
-            run.task(), share, [](const ProbeReport &) {}, [&run] { return run.isCancelled(); });
-        issues[i] = lookAtName(part, names.at(i));
+        here[i] = resolveName(names.at(i), run.part(share)).value_or(QStringList());
     });
     QStringList unknown;
     QStringList differing;
-    for (const NameIssue &issue : std::as_const(issues)) {
-        if (!issue.unknown.isEmpty())
-            unknown.append(issue.unknown);
-        if (!issue.differs.isEmpty())
-            differing.append(issue.differs);
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        // Each node gets the plan's line in its hosts file.
+        const QString planned = run.task().hosts.value(names[i]);
+        if (planned.isEmpty() && here[i].isEmpty())
+            unknown.append(names[i]);
+        else if (!planned.isEmpty() && !here[i].isEmpty() && !here[i].contains(planned))
+            differing.append(Text::tr("%1 is %2 on this computer, but %3 in the plan")
+                                 .arg(names[i], here[i].join(", "_L1), planned));
     }
     const QJsonObject facts{{u"names"_s, names.join(", "_L1)}};
     if (!unknown.isEmpty()) {
-        run.report(u"names"_s, ProbeStatus::Failed,
-                   Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                       .arg(listText(unknown)),
-                   Text::tr("Add their addresses to the hosts table of the plan"), facts);
-        run.skipRest(Text::tr("The names do not resolve"));
+        run.giveUp(u"names"_s,
+                   {Text::tr("HBase uses host names that this computer cannot resolve: %1")
+                        .arg(listText(unknown)),
+                    Text::tr("Add their addresses to the hosts table of the plan")},
+                   Text::tr("The names do not resolve"), facts);
         return false;
     }
     if (!differing.isEmpty())
@@ -183,7 +139,8 @@ QJsonObject masterFacts(const HBaseRegistry &registry)
         {u"waitingMasters"_s, waiting.join(", "_L1)}};
 }
 
-void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const HBaseTarget &target)
+/// `planned`: "host:port" of the plan; may be empty.
+void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &planned)
 {
     if (!registry.master)
         return run.report(u"master"_s, ProbeStatus::Failed, Text::tr("HBase has no active master"),
@@ -191,17 +148,15 @@ void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const HBaseTarget
     const HBaseServer &master = registry.master->server;
     const QString name = hostPort(master.host, master.port);
     // One that says nothing leaves time for the region servers.
-    ProbeRun part(
-        run.task(), std::chrono::milliseconds(run.remainingMs() / 2), [](const ProbeReport &) {},
-        [&run] { return run.isCancelled(); });
-    if (const Trouble trouble = troubleOf(part, master, kAskMaster); !trouble.summary.isEmpty())
+    ProbeRun part = run.part(std::chrono::milliseconds(run.remainingMs() / 2));
+    if (const ProbeFault trouble = troubleOf(part, master, kAskMaster); !trouble.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, trouble.summary, trouble.hint,
                           masterFacts(registry));
-    const bool isOther = !target.master.isEmpty() && !isPlanned(run, target.master, master);
+    const bool isOther = !planned.isEmpty() && !isPlanned(run, planned, master);
     run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
                isOther ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
                                   "this is only a difference in the documents")
-                             .arg(target.master)
+                             .arg(planned)
                        : QString(),
                masterFacts(registry));
 }
@@ -218,7 +173,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           waits);
-    QList<Trouble> troubles(servers.size());
+    QList<ProbeFault> troubles(servers.size());
     std::atomic<bool> isTimeUp = false;
     sideBySide(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
@@ -228,7 +183,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     });
     QStringList problems;
     QString hint;
-    for (const Trouble &trouble : std::as_const(troubles)) {
+    for (const ProbeFault &trouble : std::as_const(troubles)) {
         if (trouble.summary.isEmpty())
             continue;
         problems.append(trouble.summary);
@@ -244,49 +199,48 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
                hint, {{u"regionServers"_s, servers.size()}});
 }
 
-void testHBase(ProbeRun &run, const HBaseTarget &target)
+void testHBase(ProbeRun &run, const EventStorePlan &store)
 {
-    const auto registry = readHBaseRegistry(run, target.quorum, target.port);
+    const auto registry = readHBaseRegistry(run, quorumOf(store), store.zookeeperPort);
     if (!registry) {
-        // One broken thing is one failure: that of ZooKeeper's own test, which always goes along.
-        run.report(u"znodes"_s,
-                   registry.error().isZooKeeper ? ProbeStatus::Skipped : ProbeStatus::Failed,
-                   registry.error().summary, registry.error().hint);
-        run.skipRest(Text::tr("ZooKeeper does not know the HBase servers"));
-        return;
+        const CheckResult &why = registry.error();
+        run.report(u"znodes"_s, why.status, why.summary, why.hint);
+        return run.skipRest(Text::tr("ZooKeeper does not know the HBase servers"));
     }
-    if (!checkZnodes(run, *registry))
-        return;
+    if (registry->master && registry->master->isText)
+        return run.giveUp(u"znodes"_s,
+                          {Text::tr("HBase is older than 0.96, which DAS does not support"),
+                           Text::tr("DAS needs HBase 1.1.2 or later")},
+                          Text::tr("HBase is too old"));
+    run.report(u"znodes"_s, ProbeStatus::Passed,
+               Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParent), {},
+               {{u"znodeParent"_s, QString(kHBaseParent)}});
     checkVersion(run, *registry);
     if (!checkNames(run, *registry))
         return;
-    checkMaster(run, *registry, target);
+    checkMaster(run, *registry, store.hbaseMaster.trimmed());
     checkRegionServers(run, *registry);
 }
 
 QList<ProbeTask> hbaseTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    HBaseTarget target{{}, store.zookeeperPort, store.hbaseMaster.trimmed()};
-    for (const QString &member : store.zookeeperQuorum) {
-        if (!member.trimmed().isEmpty())
-            target.quorum.append(member.trimmed());
-    }
-    target.quorum.removeDuplicates();
-    if (store.kind != EventStoreKind::HBase || target.quorum.isEmpty())
+    const QStringList quorum = quorumOf(store);
+    if (quorum.isEmpty())
         return {};
-    const bool hasMaster = !target.master.isEmpty();
-    return {{u"hbase"_s,
-             hasMaster ? target.master : hostPort(target.quorum.first(), target.port),
-             hasMaster ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
-             {{u"znodes"_s, Text::tr("Znodes")},
-              {u"version"_s, Text::tr("Version")},
-              {u"names"_s, Text::tr("Names")},
-              {u"master"_s, Text::tr("Master")},
-              {u"region-servers"_s, Text::tr("Region servers")}},
-             hostsOfPlan(input.plan),
-             {},
-             [target](ProbeRun &run) { testHBase(run, target); }}};
+    const bool hasMaster = !store.hbaseMaster.trimmed().isEmpty();
+    return {
+        {u"hbase"_s,
+         hasMaster ? store.hbaseMaster.trimmed() : hostPort(quorum.first(), store.zookeeperPort),
+         hasMaster ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
+         {{u"znodes"_s, Text::tr("Znodes")},
+          {u"version"_s, Text::tr("Version")},
+          {u"names"_s, Text::tr("Names")},
+          {u"master"_s, Text::tr("Master")},
+          {u"region-servers"_s, Text::tr("Region servers")}},
+         hostsOfPlan(input.plan),
+         {},
+         [store](ProbeRun &run) { testHBase(run, store); }}};
 }
 
 } // namespace

@@ -19,39 +19,35 @@ constexpr qsizetype kMaxVersions = 20;
 
 /// Knocks at all members at the same time; the first that opens ends it. Otherwise the knock at the
 /// first member, which says why.
-ZooKeeperHandshake openMember(ProbeRun &run, const QStringList &quorum, int port)
+ProbeResult<QString> openMember(ProbeRun &run, const QStringList &quorum, int port)
 {
     std::atomic<bool> isFound = false;
     QMutex mutex;
-    ZooKeeperHandshake open;
-    ZooKeeperHandshake first;
+    ProbeResult<QString> address;
     sideBySide(quorum.size(), [&](qsizetype i) {
-        ProbeRun part(
-            run.task(), run.budget(), [](const ProbeReport &) {},
-            [&] { return isFound || run.isCancelled(); });
-        const ZooKeeperHandshake handshake = readZooKeeperGreeting(part, quorum.at(i), port);
+        ProbeRun part(run.task(), run.budget(), {}, [&] { return isFound || run.isCancelled(); });
+        const ProbeResult<QString> knock = readZooKeeperGreeting(part, quorum.at(i), port);
         const QMutexLocker lock(&mutex);
-        if (handshake.isOpen && !isFound.exchange(true))
-            open = handshake;
-        if (i == 0)
-            first = handshake;
+        if (!isFound && (knock || i == 0)) {
+            address = knock;
+            isFound = knock.has_value();
+        }
     });
-    return open.isOpen ? open : first;
+    return address;
 }
 
 /// What keeps us from reading. HBase closes some of its znodes where it demands Kerberos.
-HBaseProblem problemOf(const Error &error, const ZooKeeperSession &session)
+CheckResult problemOf(const Error &error, const ZooKeeperSession &session)
 {
     if (session.isForbidden())
-        return {Text::tr("HBase requires Kerberos"),
+        return {ProbeStatus::Failed, Text::tr("HBase requires Kerberos"),
                 Text::tr("DAS does not support it. Use an HBase whose "
-                         "hbase.security.authentication is simple"),
-                false};
-    return {error.message, Text::tr("Check the ZooKeeper logs"), false};
+                         "hbase.security.authentication is simple")};
+    return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
 /// There is no /hbase; another name that looks like it may be the one.
-HBaseProblem noParent(ZooKeeperSession &session, const ProbeRun &run)
+CheckResult noParent(ZooKeeperSession &session, const ProbeRun &run)
 {
     QStringList others;
     if (const auto top = session.children(u"/"_s); top && *top) {
@@ -63,13 +59,13 @@ HBaseProblem noParent(ZooKeeperSession &session, const ProbeRun &run)
     const QString summary =
         Text::tr("%1 is missing in ZooKeeper: HBase has never started with it").arg(kHBaseParent);
     if (others.isEmpty())
-        return {summary, Text::tr("Start HBase with this quorum, or enter the quorum that it uses"),
-                false};
-    return {Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
+        return {ProbeStatus::Failed, summary,
+                Text::tr("Start HBase with this quorum, or enter the quorum that it uses")};
+    return {ProbeStatus::Failed,
+            Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
                 .arg(others.join(", "_L1), kHBaseParent),
             Text::tr("Add the property zookeeper.znode.parent to the datasource "
-                     "WSO2_ANALYTICS_RS_DB_HBASE of the product pack"),
-            false};
+                     "WSO2_ANALYTICS_RS_DB_HBASE of the product pack")};
 }
 
 QList<HBaseServer> serversBelow(const QStringList &names)
@@ -163,18 +159,21 @@ bool HBaseRegistry::isServed() const
            (regionServers.contains(*catalogue) || (master && master->server == *catalogue));
 }
 
-tl::expected<HBaseRegistry, HBaseProblem> readHBaseRegistry(ProbeRun &run,
-                                                            const QStringList &quorum, int port)
+tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
+                                                           int port)
 {
-    const ZooKeeperHandshake handshake = openMember(run, quorum, port);
-    if (!handshake.isOpen)
-        return tl::unexpected(HBaseProblem{
-            quorum.size() > 1 ? Text::tr("No ZooKeeper server of the quorum opens a session: %1")
-                                    .arg(handshake.summary)
-                              : handshake.summary,
-            handshake.hint, true});
+    const ProbeResult<QString> address = openMember(run, quorum, port);
+    if (!address) {
+        const QString &why = address.error().summary;
+        return tl::unexpected(CheckResult{
+            ProbeStatus::Skipped,
+            quorum.size() > 1
+                ? Text::tr("No ZooKeeper server of the quorum opens a session: %1").arg(why)
+                : why,
+            address.error().hint});
+    }
     ZooKeeperSession session(run);
-    if (const Result<> opened = session.open(handshake.address, port); !opened)
+    if (const Result<> opened = session.open(*address, port); !opened)
         return tl::unexpected(problemOf(opened.error(), session));
     const auto parent = session.children(kHBaseParent);
     if (!parent)

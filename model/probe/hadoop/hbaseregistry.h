@@ -27,15 +27,10 @@ struct HBaseRegistry {
     bool isServed() const;
 };
 
-/// Why there is nothing to read.
-struct HBaseProblem {
-    QString summary;
-    QString hint;
-    bool isZooKeeper = false; ///< no member answers: ZooKeeper's own test says why
-};
-
-/// Reads it through the first member of the quorum that gives a session.
-tl::expected<HBaseRegistry, HBaseProblem> readHBaseRegistry(ProbeRun &run,
-                                                            const QStringList &quorum, int port);
+/// Reads it through the first member of the quorum that gives a session. Where none does the check
+/// is skipped: one broken thing is one failure, that of ZooKeeper's own test, which always goes
+/// along.
+tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
+                                                           int port);
 
 } // namespace das

@@ -42,11 +42,11 @@ struct HdfsTarget {
 };
 
 template <typename Message>
-std::optional<Message> messageOf(const NameNodeAnswer &answer)
+std::optional<Message> messageOf(const ProbeResult<HadoopReply> &reply)
 {
     Message message;
-    if (!answer.succeeded() ||
-        !message.ParseFromArray(answer.reply.body.constData(), int(answer.reply.body.size())))
+    if (!reply || reply->status != HadoopStatus::Success ||
+        !message.ParseFromArray(reply->body.constData(), int(reply->body.size())))
         return std::nullopt;
     return message;
 }
@@ -64,58 +64,48 @@ bool isWebServer(ProbeRun &run, const HdfsTarget &target)
            socket.read(5) == "HTTP/" && !socket.readUntil("IPC port", 400).endsWith("IPC port");
 }
 
-void failServer(ProbeRun &run, const QString &summary, const QString &hint)
+/// The first line of an error, without the stack trace.
+QString errorIn(const HadoopReply &reply, const ProbeRun &run)
 {
-    run.report(u"server"_s, ProbeStatus::Failed, summary, hint);
-    run.skipRest(Text::tr("The NameNode does not respond"));
+    return run.quoted(reply.message.section(u'\n', 0, 0));
 }
 
-void failWithoutReply(ProbeRun &run, const NameNodeAnswer &answer, const NameNode &nameNode,
-                      const HdfsTarget &target)
+/// Why there was no reply, where more can be said than `fault` does.
+ProbeFault explained(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
+                     const HdfsTarget &target)
 {
     if (nameNode.isUnknown() && !target.namesPort)
-        return failServer(run, answer.summary,
-                          Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
-                                   "DAS does not follow a failover"));
+        return {fault.summary,
+                Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
+                         "DAS does not follow a failover")};
     if (nameNode.isSilent() && isWebServer(run, target))
-        return failServer(
-            run,
-            Text::tr("%1 is not a NameNode, but a web server")
-                .arg(hostPort(target.host, target.port)),
-            Text::tr("Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port"));
-    failServer(run, answer.summary, answer.hint);
+        return {Text::tr("%1 is not a NameNode, but a web server")
+                    .arg(hostPort(target.host, target.port)),
+                Text::tr("Enter the port of fs.defaultFS, usually 8020 or 9000, not the web port")};
+    return fault;
 }
 
-/// Refusals after which nothing else can be asked; true if it was one.
-bool isRefused(ProbeRun &run, const NameNodeAnswer &answer, const HdfsTarget &target)
+/// A refusal in the first reply, after which nothing else can be asked; an empty summary if none.
+ProbeFault refusalIn(const HadoopReply &reply, const ProbeRun &run, const QString &server)
 {
     constexpr int kNoSuchProtocol = 3;
-    const QString server = hostPort(target.host, target.port);
-    if (answer.failedWith("AccessControlException"_L1) &&
-        answer.reply.message.contains("SIMPLE authentication is not enabled"_L1)) {
-        failServer(run, Text::tr("%1 requires Kerberos").arg(server),
-                   Text::tr("DAS does not support it. Use a cluster whose "
-                            "hadoop.security.authentication is simple"));
-        return true;
-    }
-    if (answer.reply.errorDetail == kNoSuchProtocol) {
-        failServer(run, Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
-                   Text::tr("Enter the host and port of fs.defaultFS in core-site.xml"));
-        return true;
-    }
-    if (answer.failedWith("RetriableException"_L1)) {
-        failServer(run, Text::tr("%1 is still starting").arg(server),
-                   Text::tr("Test again in a minute"));
-        return true;
-    }
-    if (answer.reply.status == HadoopStatus::Fatal) {
-        failServer(run,
-                   Text::tr("%1 refuses the connection: %2")
-                       .arg(server, run.quoted(answer.reply.message.section(u'\n', 0, 0))),
-                   Text::tr("Check the NameNode's log"));
-        return true;
-    }
-    return false;
+    if (reply.failedWith("AccessControlException"_L1) &&
+        reply.message.contains("SIMPLE authentication is not enabled"_L1))
+        return {Text::tr("%1 requires Kerberos").arg(server),
+                Text::tr("DAS does not support it. Use a cluster whose "
+                         "hadoop.security.authentication is simple")};
+    if (reply.errorDetail == kNoSuchProtocol)
+        return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
+                Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
+    if (reply.failedWith("RetriableException"_L1))
+        return {Text::tr("%1 is still starting").arg(server), Text::tr("Test again in a minute")};
+    if (reply.status == HadoopStatus::Fatal)
+        return {Text::tr("%1 refuses the connection: %2").arg(server, errorIn(reply, run)),
+                Text::tr("Check the NameNode's log")};
+    if (!messageOf<wire::FsStats>(reply) && !reply.failedWith("StandbyException"_L1))
+        return {Text::tr("The NameNode responds with an error: %1").arg(errorIn(reply, run)),
+                Text::tr("Check the NameNode's log")};
+    return {};
 }
 
 /// Hadoop tells its version to its superuser only; the run's facts say it where it is told.
@@ -128,11 +118,10 @@ void passServer(ProbeRun &run, NameNode &nameNode, const HadoopReply &first)
     const QString name =
         version ? run.quoted(QString::fromStdString(version->info().software_version()))
                 : QString();
-    if (name.isEmpty()) {
-        run.report(u"server"_s, ProbeStatus::Passed,
-                   Text::tr("A NameNode. Only its superuser can see the version"), {}, facts);
-        return;
-    }
+    if (name.isEmpty())
+        return run.report(u"server"_s, ProbeStatus::Passed,
+                          Text::tr("A NameNode. Only its superuser can see the version"), {},
+                          facts);
     facts.insert(u"version"_s, name);
     // Hadoop 2.6.0 or later (facts: event store, hdfs).
     const bool isOld = QVersionNumber::fromString(name) < QVersionNumber(2, 6);
@@ -142,7 +131,7 @@ void passServer(ProbeRun &run, NameNode &nameNode, const HadoopReply &first)
 }
 
 /// True if it is the active one.
-bool checkState(ProbeRun &run, NameNode &nameNode, const NameNodeAnswer &stats)
+bool checkState(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
 {
     static const QStringList names{u"initializing"_s, u"active"_s, u"standby"_s, u"observer"_s};
     const auto status = messageOf<wire::ServiceStatus>(nameNode.call(kServiceStatus));
@@ -155,10 +144,10 @@ bool checkState(ProbeRun &run, NameNode &nameNode, const NameNodeAnswer &stats)
                    {{u"state"_s, state}});
         return true;
     }
-    run.report(u"state"_s, ProbeStatus::Failed,
-               Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
-               Text::tr("Enter the active NameNode in the plan"), {{u"state"_s, state}});
-    run.skipRest(Text::tr("Only the active NameNode provides this"));
+    run.giveUp(u"state"_s,
+               {Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
+                Text::tr("Enter the active NameNode in the plan")},
+               Text::tr("Only the active NameNode provides this"), {{u"state"_s, state}});
     return false;
 }
 
@@ -166,16 +155,14 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
 {
     wire::SafeModeRequest request;
     request.set_action(kSafeModeGet);
-    const NameNodeAnswer answer =
+    const ProbeResult<HadoopReply> answer =
         nameNode.call(kSafeMode, QByteArray::fromStdString(request.SerializeAsString()));
     const auto reply = messageOf<wire::SafeModeReply>(answer);
-    if (!reply) {
-        run.report(u"safe-mode"_s, ProbeStatus::Skipped,
-                   answer.isReply ? Text::tr("The NameNode does not provide this: %1")
-                                        .arg(run.quoted(answer.reply.message.section(u'\n', 0, 0)))
-                                  : answer.summary);
-        return;
-    }
+    if (!reply)
+        return run.report(
+            u"safe-mode"_s, ProbeStatus::Skipped,
+            answer ? Text::tr("The NameNode does not provide this: %1").arg(errorIn(*answer, run))
+                   : answer.error().summary);
     run.report(
         u"safe-mode"_s, reply->is_on() ? ProbeStatus::Warned : ProbeStatus::Passed,
         reply->is_on() ? Text::tr("The NameNode is in safe mode, which is read-only")
@@ -186,19 +173,23 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
         {{u"safeMode"_s, reply->is_on()}});
 }
 
-/// What is wrong with the space, if anything is: a summary and a hint.
-std::pair<QString, QString> spaceProblem(const wire::FsStats &stats)
+CheckResult spaceVerdict(const wire::FsStats &stats)
 {
+    if (stats.capacity() == 0)
+        return {ProbeStatus::Failed, Text::tr("No DataNode has joined, so HDFS has no space"),
+                Text::tr("Start the DataNodes, and check their logs")};
     if (stats.missing_blocks() > 0 || stats.corrupt_blocks() > 0)
-        return {Text::tr("%1 blocks are missing, %2 are corrupt")
+        return {ProbeStatus::Warned,
+                Text::tr("%1 blocks are missing, %2 are corrupt")
                     .arg(stats.missing_blocks())
                     .arg(stats.corrupt_blocks()),
                 Text::tr("Start the missing DataNodes, then run hdfs fsck /")};
+    const QString left = sizeText(stats.remaining());
+    const QString all = sizeText(stats.capacity());
     if (double(stats.remaining()) < kLittle * double(stats.capacity()))
-        return {Text::tr("Only %1 of %2 are free")
-                    .arg(sizeText(stats.remaining()), sizeText(stats.capacity())),
+        return {ProbeStatus::Warned, Text::tr("Only %1 of %2 are free").arg(left, all),
                 Text::tr("Add space to the DataNodes")};
-    return {};
+    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(left, all)};
 }
 
 void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
@@ -210,18 +201,8 @@ void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats
         facts.insert(u"replication"_s, qint64(reply->defaults().replication()));
         facts.insert(u"blockSize"_s, qint64(reply->defaults().block_size()));
     }
-    if (stats.capacity() == 0) {
-        run.report(u"capacity"_s, ProbeStatus::Failed,
-                   Text::tr("No DataNode has joined, so HDFS has no space"),
-                   Text::tr("Start the DataNodes, and check their logs"), facts);
-        return;
-    }
-    const auto [problem, hint] = spaceProblem(stats);
-    run.report(u"capacity"_s, problem.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Warned,
-               problem.isEmpty() ? Text::tr("%1 of %2 are free")
-                                       .arg(sizeText(stats.remaining()), sizeText(stats.capacity()))
-                                 : problem,
-               hint, facts);
+    const CheckResult space = spaceVerdict(stats);
+    run.report(u"capacity"_s, space.status, space.summary, space.hint, facts);
 }
 
 /// The owner and mode of the folder that DAS writes in, or of the one in which it has to make it.
@@ -265,9 +246,7 @@ QStringList dataNodesOf(ProbeRun &run, const HdfsTarget &target)
 {
     constexpr qsizetype kMaxPageLength = 4 * 1024 * 1024;
     for (const int port : kWebPorts) {
-        ProbeRun part(
-            run.task(), std::chrono::milliseconds(run.remainingMs() / 3),
-            [](const ProbeReport &) {}, [&run] { return run.isCancelled(); });
+        ProbeRun part = run.part(std::chrono::milliseconds(run.remainingMs() / 3));
         ProbeSocket socket(part, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
@@ -294,7 +273,7 @@ void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
         const qsizetype colon = nodes.at(i).lastIndexOf(u':');
         ProbeSocket socket(run, nodes.at(i).left(colon), nodes.at(i).sliced(colon + 1).toInt());
         if (!socket.connectToHost())
-            problems[i] = socket.summary(u"HDFS"_s);
+            problems[i] = socket.fault(u"HDFS"_s).summary;
     });
     problems.removeAll(QString());
     const QJsonObject facts{{u"dataNodes"_s, nodes.join(", "_L1)}};
@@ -310,26 +289,18 @@ void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
 void testNameNode(ProbeRun &run, const HdfsTarget &target)
 {
     // What is left at the end is for the question whether a web server is silent there.
-    const std::chrono::milliseconds share = run.budget() * 4 / 5;
-    ProbeRun part(
-        run.task(), share, [](const ProbeReport &) {}, [&run] { return run.isCancelled(); });
+    ProbeRun part = run.part(run.budget() * 4 / 5);
     NameNode nameNode(part, target.host, target.port);
-    const NameNodeAnswer stats = nameNode.call(kFsStats);
-    if (!stats.isReply)
-        return failWithoutReply(run, stats, nameNode, target);
-    if (isRefused(run, stats, target))
-        return;
-    const auto fsStats = messageOf<wire::FsStats>(stats);
-    if (!fsStats && !stats.failedWith("StandbyException"_L1))
-        return failServer(run,
-                          Text::tr("The NameNode responds with an error: %1")
-                              .arg(run.quoted(stats.reply.message.section(u'\n', 0, 0))),
-                          Text::tr("Check the NameNode's log"));
-    passServer(run, nameNode, stats.reply);
-    if (!checkState(run, nameNode, stats))
+    const ProbeResult<HadoopReply> stats = nameNode.call(kFsStats);
+    const ProbeFault fault = stats ? refusalIn(*stats, run, hostPort(target.host, target.port))
+                                   : explained(stats.error(), run, nameNode, target);
+    if (!stats || !fault.summary.isEmpty())
+        return run.giveUp(u"server"_s, fault, Text::tr("The NameNode does not respond"));
+    passServer(run, nameNode, *stats);
+    if (!checkState(run, nameNode, *stats))
         return;
     checkSafeMode(run, nameNode);
-    checkCapacity(run, nameNode, fsStats.value_or(wire::FsStats()));
+    checkCapacity(run, nameNode, messageOf<wire::FsStats>(stats).value_or(wire::FsStats()));
     checkWriting(run, nameNode);
     checkDataNodes(run, target);
 }

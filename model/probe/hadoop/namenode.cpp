@@ -16,19 +16,7 @@ namespace {
 /// A frame that nobody asked for ends the conversation, not the program's memory.
 constexpr int kMaxFrames = 4;
 
-QString checkNameNodePort()
-{
-    return Text::tr("Check the port. It is in fs.defaultFS of the NameNode's core-site.xml, "
-                    "usually 8020 or 9000, not the web port");
-}
-
 } // namespace
-
-bool NameNodeAnswer::failedWith(QLatin1StringView exception) const
-{
-    return isReply && reply.status != HadoopStatus::Success &&
-           reply.exceptionClass.section(u'.', -1) == exception;
-}
 
 QStringList dataNodesIn(const QByteArray &page)
 {
@@ -61,7 +49,7 @@ NameNode::NameNode(ProbeRun &run, const QString &host, int port)
 {
 }
 
-NameNodeAnswer NameNode::call(const HadoopMethod &method, const QByteArray &request)
+ProbeResult<HadoopReply> NameNode::call(const HadoopMethod &method, const QByteArray &request)
 {
     const int callId = m_calls++;
     QByteArray bytes = hadoopCall(callId, method, request);
@@ -75,7 +63,7 @@ NameNodeAnswer NameNode::call(const HadoopMethod &method, const QByteArray &requ
     return readReply(callId);
 }
 
-NameNodeAnswer NameNode::readReply(int callId)
+ProbeResult<HadoopReply> NameNode::readReply(int callId)
 {
     for (int i = 0; i < kMaxFrames; ++i) {
         const QByteArray head = m_socket.read(4);
@@ -95,38 +83,31 @@ NameNodeAnswer NameNode::readReply(int callId)
         if (!reply)
             return foreign(frame);
         if (reply->errorDetail != 0 || reply->callId == callId)
-            return {true, *reply, {}, {}};
+            return *reply;
     }
     return foreign({});
 }
 
-NameNodeAnswer NameNode::noReply()
-{
-    return {false, {}, m_socket.summary(u"Hadoop RPC"_s), m_socket.hint()};
-}
-
-NameNodeAnswer NameNode::foreign(const QByteArray &said)
+ProbeResult<HadoopReply> NameNode::foreign(const QByteArray &said)
 {
     const bool isHBase = said.contains("HEADER=HBas");
-    return {
-        false,
-        {},
+    return tl::unexpected(ProbeFault{
         Text::tr("%1 is not a NameNode: %2")
             .arg(m_target, isHBase ? Text::tr("it is an HBase server") : protocolOf(said, m_run)),
-        checkNameNodePort()};
+        Text::tr("Check the port. It is in fs.defaultFS of the NameNode's core-site.xml, "
+                 "usually 8020 or 9000, not the web port")});
 }
 
-NameNodeAnswer NameNode::wrongVersion(const QByteArray &said)
+ProbeResult<HadoopReply> NameNode::wrongVersion(const QByteArray &said)
 {
     const int version = oldHadoopVersion(said);
     if (version == 0)
         return foreign(kOldHadoopMark.toByteArray() + said);
-    return {false,
-            {},
-            Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
-                .arg(m_target)
-                .arg(version),
-            Text::tr("DAS needs Hadoop 2.6.0 or later")};
+    return tl::unexpected(
+        ProbeFault{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
+                       .arg(m_target)
+                       .arg(version),
+                   Text::tr("DAS needs Hadoop 2.6.0 or later")});
 }
 
 } // namespace das

@@ -5,18 +5,6 @@
 
 namespace das {
 
-/// What came of a call.
-struct NameNodeAnswer {
-    bool isReply = false; ///< the server speaks Hadoop's RPC; `reply` says how the call went
-    HadoopReply reply;
-    QString summary; ///< why there is no reply
-    QString hint;
-
-    bool succeeded() const { return isReply && reply.status == HadoopStatus::Success; }
-    /// Whether the call failed with that exception: "StandbyException", without its package.
-    bool failedWith(QLatin1StringView exception) const;
-};
-
 /// The addresses, "host:port", that the DataNodes of a NameNode gave it, from the page /jmx of its
 /// web server, which anybody may read; empty if `page` does not name them.
 QStringList dataNodesIn(const QByteArray &page);
@@ -26,7 +14,8 @@ class NameNode {
 public:
     NameNode(ProbeRun &run, const QString &host, int port);
 
-    NameNodeAnswer call(const HadoopMethod &method, const QByteArray &request = {});
+    /// A reply, which says how the call went, where the server speaks Hadoop's RPC.
+    ProbeResult<HadoopReply> call(const HadoopMethod &method, const QByteArray &request = {});
     /// The account that calls: HADOOP_USER_NAME, else the one that runs this program, as the
     /// products' own client signs in.
     static QString user();
@@ -36,10 +25,13 @@ public:
     bool isSilent() const { return m_socket.failure() == SocketFailure::Silent; }
 
 private:
-    NameNodeAnswer readReply(int callId);
-    NameNodeAnswer noReply();
-    NameNodeAnswer foreign(const QByteArray &said);
-    NameNodeAnswer wrongVersion(const QByteArray &said);
+    ProbeResult<HadoopReply> readReply(int callId);
+    ProbeResult<HadoopReply> noReply() const
+    {
+        return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
+    }
+    ProbeResult<HadoopReply> foreign(const QByteArray &said);
+    ProbeResult<HadoopReply> wrongVersion(const QByteArray &said);
 
     ProbeRun &m_run;
     ProbeSocket m_socket;

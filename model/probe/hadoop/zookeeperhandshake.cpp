@@ -38,24 +38,25 @@ QByteArray goodbye()
     return bytes;
 }
 
-QString checkPort()
-{
-    return Text::tr("Check the port. ZooKeeper's clientPort is usually 2181");
-}
-
 /// A server that closes the connection may be one that has no quorum.
-void explainClosed(ZooKeeperHandshake &handshake, ProbeRun &run, const QString &host, int port)
+bool lacksQuorum(ProbeRun &run, const QString &host, int port)
 {
     const Result<ZooKeeperStatus> status = askZooKeeperStatus(run, host, port);
-    if (!status || status->isServing)
-        return;
-    handshake.summary = Text::tr("The ZooKeeper server %1 has no quorum, or is still starting")
-                            .arg(hostPort(host, port));
-    handshake.hint =
-        Text::tr("Start the other ZooKeeper servers, and check the server lines in zoo.cfg");
+    return status && !status->isServing;
 }
 
 } // namespace
+
+QStringList quorumOf(const EventStorePlan &store)
+{
+    QStringList quorum;
+    for (const QString &member : store.zookeeperQuorum) {
+        if (store.kind == EventStoreKind::HBase && !member.trimmed().isEmpty())
+            quorum.append(member.trimmed());
+    }
+    quorum.removeDuplicates();
+    return quorum;
+}
 
 QByteArray zooKeeperRequest(int timeoutMs)
 {
@@ -109,22 +110,19 @@ Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &answer)
     return ZooKeeperStatus{true, version.match(text).captured(1), foundMode.captured(1)};
 }
 
-ZooKeeperHandshake readZooKeeperGreeting(ProbeRun &run, const QString &host, int port)
+ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port)
 {
     ProbeSocket socket(run, host, port);
-    ZooKeeperHandshake handshake;
     QByteArray head;
     if (socket.connectToHost() && socket.write(zooKeeperRequest(kGreetingTimeoutMs)))
         head = socket.read(4);
-    handshake.address = socket.address();
     if (socket.failure() == SocketFailure::None) {
         if (const Result<qsizetype> size = zooKeeperAnswerSize(head)) {
             const Result<ZooKeeperSessionReply> hello =
                 parseZooKeeperSessionReply(socket.read(*size));
-            handshake.isOpen = hello && hello->sessionId != 0;
-            if (handshake.isOpen) {
+            if (hello && hello->sessionId != 0) {
                 socket.write(goodbye());
-                return handshake;
+                return socket.address();
             }
         } else {
             head += socket.readUntil("\n", 60);
@@ -133,24 +131,23 @@ ZooKeeperHandshake readZooKeeperGreeting(ProbeRun &run, const QString &host, int
     const bool isForeign =
         !head.isEmpty() && (socket.failure() == SocketFailure::None ||
                             (socket.failure() == SocketFailure::Closed && head.size() > 4));
-    if (isForeign) {
-        handshake.summary = Text::tr("%1 is not a ZooKeeper server: %2")
-                                .arg(hostPort(host, port), protocolOf(head, run));
-        handshake.hint = checkPort();
-        return handshake;
-    }
-    handshake.summary = socket.summary(u"ZooKeeper"_s);
-    handshake.hint = socket.hint();
-    if (socket.failure() == SocketFailure::Closed)
-        explainClosed(handshake, run, host, port);
-    return handshake;
+    const QString target = hostPort(host, port);
+    if (isForeign)
+        return tl::unexpected(ProbeFault{
+            Text::tr("%1 is not a ZooKeeper server: %2").arg(target, protocolOf(head, run)),
+            Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
+    if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
+        return tl::unexpected(ProbeFault{
+            Text::tr("The ZooKeeper server %1 has no quorum, or is still starting").arg(target),
+            Text::tr("Start the other ZooKeeper servers, and check the server lines in zoo.cfg")});
+    return tl::unexpected(socket.fault(u"ZooKeeper"_s));
 }
 
 Result<ZooKeeperStatus> askZooKeeperStatus(ProbeRun &run, const QString &host, int port)
 {
     ProbeSocket socket(run, host, port);
     if (!socket.connectToHost() || !socket.write("srvr"))
-        return fail(socket.summary(u"ZooKeeper"_s));
+        return fail(socket.fault(u"ZooKeeper"_s).summary);
     return parseZooKeeperStatus(socket.read(kMaxStatusLength)); // it closes after the answer
 }
 

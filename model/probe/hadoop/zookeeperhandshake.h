@@ -26,6 +26,9 @@ struct ZooKeeperStatus {
     bool operator==(const ZooKeeperStatus &) const = default;
 };
 
+/// The hosts of the quorum, each once; none where the events are not kept in HBase.
+QStringList quorumOf(const EventStorePlan &store);
+
 /// Asks for a new session.
 QByteArray zooKeeperRequest(int timeoutMs);
 /// The size of the answer that four bytes announce; an error if no ZooKeeper would send that.
@@ -35,16 +38,9 @@ Result<ZooKeeperSessionReply> parseZooKeeperSessionReply(const QByteArray &answe
 /// An error if the server does not answer that command, which it need not.
 Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &answer);
 
-/// What happened at a server's door.
-struct ZooKeeperHandshake {
-    bool isOpen = false; ///< it gave a session, which is closed again
-    QString address;     ///< that the host's name stood for
-    QString summary;     ///< why it is not open
-    QString hint;
-};
-
 /// Asks a server for a session, to tell a server that does not speak ZooKeeper from one that does.
-ZooKeeperHandshake readZooKeeperGreeting(ProbeRun &run, const QString &host, int port);
+/// Gives the address that the host's name stood for; the session is closed again.
+ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port);
 /// What the server says of itself, where it is allowed to.
 Result<ZooKeeperStatus> askZooKeeperStatus(ProbeRun &run, const QString &host, int port);
 

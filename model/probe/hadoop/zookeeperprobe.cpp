@@ -27,22 +27,6 @@ QString quorumNeeds(const Member &member)
         .arg(member.count);
 }
 
-bool checkServer(ProbeRun &run, const Member &member, QString &address)
-{
-    const ZooKeeperHandshake handshake = readZooKeeperGreeting(run, member.host, member.port);
-    address = handshake.address;
-    if (handshake.isOpen) {
-        run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
-                   {{u"address"_s, address}});
-        return true;
-    }
-    const QString hint =
-        handshake.hint.isEmpty() ? QString() : quorumNeeds(member) + u". "_s + handshake.hint;
-    run.report(u"server"_s, ProbeStatus::Failed, handshake.summary, hint);
-    run.skipRest(Text::tr("The server does not respond"));
-    return false;
-}
-
 bool checkSession(ProbeRun &run, const Member &member, const QString &address)
 {
     ZooKeeperSession session(run);
@@ -50,9 +34,8 @@ bool checkSession(ProbeRun &run, const Member &member, const QString &address)
     const Result<std::optional<QStringList>> answer =
         opened ? session.children(u"/"_s) : tl::unexpected(opened.error());
     if (!answer) {
-        run.report(u"session"_s, ProbeStatus::Failed, answer.error().message,
-                   Text::tr("Check the log of that server"));
-        run.skipRest(Text::tr("No session"));
+        run.giveUp(u"session"_s, {answer.error().message, Text::tr("Check the log of that server")},
+                   Text::tr("No session"));
         return false;
     }
     run.report(u"session"_s, ProbeStatus::Passed,
@@ -64,29 +47,33 @@ bool checkSession(ProbeRun &run, const Member &member, const QString &address)
 void checkRole(ProbeRun &run, const Member &member)
 {
     const Result<ZooKeeperStatus> status = askZooKeeperStatus(run, member.host, member.port);
-    if (!status || !status->isServing) {
-        run.report(u"role"_s, ProbeStatus::Skipped,
-                   Text::tr("It does not respond to the command srvr"));
-        return;
-    }
+    if (!status || !status->isServing)
+        return run.report(u"role"_s, ProbeStatus::Skipped,
+                          Text::tr("It does not respond to the command srvr"));
     const QJsonObject facts{{u"mode"_s, status->mode}, {u"version"_s, status->version}};
-    if (member.count > 1 && status->mode == "standalone"_L1) {
-        run.report(
+    if (member.count > 1 && status->mode == "standalone"_L1)
+        return run.report(
             u"role"_s, ProbeStatus::Failed,
             Text::tr("It runs standalone, without the %1 other servers").arg(member.count - 1),
             Text::tr("Add a server line for every server to each zoo.cfg, or enter only this "
                      "server in the plan"),
             facts);
-        return;
-    }
     run.report(u"role"_s, ProbeStatus::Passed,
                Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode), {}, facts);
 }
 
 void testMember(ProbeRun &run, const Member &member)
 {
-    QString address;
-    if (checkServer(run, member, address) && checkSession(run, member, address))
+    const ProbeResult<QString> address = readZooKeeperGreeting(run, member.host, member.port);
+    if (!address) {
+        ProbeFault fault = address.error();
+        if (!fault.hint.isEmpty())
+            fault.hint.prepend(quorumNeeds(member) + u". "_s);
+        return run.giveUp(u"server"_s, fault, Text::tr("The server does not respond"));
+    }
+    run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
+               {{u"address"_s, *address}});
+    if (checkSession(run, member, *address))
         checkRole(run, member);
 }
 
@@ -102,18 +89,11 @@ qsizetype memberCount(const QStringList &quorum, const QMap<QString, QString> &h
 QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    if (store.kind != EventStoreKind::HBase)
-        return {};
-    QStringList quorum;
-    for (const QString &member : store.zookeeperQuorum) {
-        if (!member.trimmed().isEmpty())
-            quorum.append(member.trimmed());
-    }
-    quorum.removeDuplicates();
+    const QStringList quorum = quorumOf(store);
     const QMap<QString, QString> hosts = hostsOfPlan(input.plan);
     const qsizetype count = memberCount(quorum, hosts);
     QList<ProbeTask> tasks;
-    for (const QString &host : std::as_const(quorum)) {
+    for (const QString &host : quorum) {
         const Member member{host, store.zookeeperPort, count};
         tasks.append({u"zookeeper"_s,
                       hostPort(host, member.port),

@@ -37,7 +37,7 @@ bool isLoopbackClash(const PlanName &name, const ResolvedName &resolved)
     return !name.planned.isEmpty() && !isLoopback(name.planned) && isLoopbackOnly(resolved);
 }
 
-NameIssue unresolved(const PlanName &name, const ResolvedName &resolved)
+CheckResult unresolved(const PlanName &name, const ResolvedName &resolved)
 {
     const QString said = resolved.isAnswered
                              ? resolved.problem
@@ -88,7 +88,7 @@ QList<PlanName> namesOfPlan(const ClusterPlan &plan)
     return names;
 }
 
-NameIssue judgeForward(const PlanName &name, const ResolvedName &resolved)
+CheckResult judgeForward(const PlanName &name, const ResolvedName &resolved)
 {
     if (resolved.addresses.isEmpty())
         return unresolved(name, resolved);
@@ -103,7 +103,7 @@ NameIssue judgeForward(const PlanName &name, const ResolvedName &resolved)
     return {ProbeStatus::Passed, Text::tr("%1 resolves to %2").arg(name.name, found)};
 }
 
-NameIssue judgeReverse(const PlanName &name, const ResolvedName &resolved)
+CheckResult judgeReverse(const PlanName &name, const ResolvedName &resolved)
 {
     if (resolved.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
@@ -126,7 +126,7 @@ NameIssue judgeReverse(const PlanName &name, const ResolvedName &resolved)
             Text::tr("The reverse DNS entry of %1 is %2").arg(address, resolved.reverse)};
 }
 
-NameIssue judgeLoopback(const PlanName &name, const ResolvedName &resolved)
+CheckResult judgeLoopback(const PlanName &name, const ResolvedName &resolved)
 {
     if (!name.planned.isEmpty() && isLoopback(name.planned))
         return {

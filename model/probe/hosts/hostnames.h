@@ -28,20 +28,11 @@ struct ResolvedName {
     QString reverse;
 };
 
-/// What a check of a name found.
-struct NameIssue {
-    ProbeStatus status = ProbeStatus::Passed;
-    QString summary;
-    QString hint = {};
-
-    bool operator==(const NameIssue &) const = default;
-};
-
 /// Whether the name leads where the plan says.
-NameIssue judgeForward(const PlanName &name, const ResolvedName &resolved);
+CheckResult judgeForward(const PlanName &name, const ResolvedName &resolved);
 /// Whether its address leads back to it.
-NameIssue judgeReverse(const PlanName &name, const ResolvedName &resolved);
+CheckResult judgeReverse(const PlanName &name, const ResolvedName &resolved);
 /// Whether the name means this machine only, as Debian's line "127.0.1.1 NAME" in /etc/hosts does.
-NameIssue judgeLoopback(const PlanName &name, const ResolvedName &resolved);
+CheckResult judgeLoopback(const PlanName &name, const ResolvedName &resolved);
 
 } // namespace das

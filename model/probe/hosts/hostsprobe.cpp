@@ -64,13 +64,13 @@ void testName(const PlanName &name, SharedResolver &resolver, ProbeRun &run)
     QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(resolved.addresses)}};
     if (!name.planned.isEmpty())
         facts.insert(u"planned"_s, name.planned);
-    const NameIssue forward = judgeForward(name, resolved);
+    const CheckResult forward = judgeForward(name, resolved);
     run.report(kForward, forward.status, forward.summary, forward.hint, facts);
-    const NameIssue reverse = judgeReverse(name, resolved);
+    const CheckResult reverse = judgeReverse(name, resolved);
     run.report(kReverse, reverse.status, reverse.summary, reverse.hint,
                resolved.reverse.isEmpty() ? QJsonObject()
                                           : QJsonObject{{u"name"_s, run.quoted(resolved.reverse)}});
-    const NameIssue loopback = judgeLoopback(name, resolved);
+    const CheckResult loopback = judgeLoopback(name, resolved);
     run.report(kLoopback, loopback.status, loopback.summary, loopback.hint);
 }
 

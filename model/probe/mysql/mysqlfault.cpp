@@ -105,7 +105,7 @@ const QList<FaultWords> &faultWords()
 
 } // namespace
 
-DatabaseFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller)
+ProbeFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller)
 {
     if (code == 1045 && !caller.hasPassword)
         return {faultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"), said, caller),
@@ -116,11 +116,6 @@ DatabaseFault mySqlFault(unsigned code, const QString &said, const DatabaseCalle
         return {faultText(known->summary, said, caller), faultText(known->hint, said, caller)};
     return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), said, caller),
             Text::tr("Look up error %1 in the server's manual").arg(code)};
-}
-
-bool isTlsFault(unsigned code)
-{
-    return code == 2026;
 }
 
 } // namespace das

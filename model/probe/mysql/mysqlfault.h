@@ -6,9 +6,6 @@ namespace das {
 
 /// The words for an error code of the server or of the client library. `said` is its own text, fit
 /// for a report.
-DatabaseFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller);
-
-/// Whether the code says that no encrypted connection came about.
-bool isTlsFault(unsigned code);
+ProbeFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller);
 
 } // namespace das

@@ -5,8 +5,6 @@
 #include "probe/mysql/mysqlsignin.h"
 #include "support/text.h"
 
-#include <memory>
-
 namespace das {
 
 namespace {
@@ -28,10 +26,11 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
     const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
     const QString toDo = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
     if (tlsMode.use == TlsMode::Use::Always) {
-        run.report(
-            kTls, ProbeStatus::Failed,
-            Text::tr("The URL parameters require encryption, which the server does not support"),
-            toDo, facts);
+        run.giveUp(
+            kTls,
+            {Text::tr("The URL parameters require encryption, which the server does not support"),
+             toDo},
+            Text::tr("Requires the encryption"), facts);
         return false;
     }
     if (tlsMode.isSaid && tlsMode.use == TlsMode::Use::IfOffered)
@@ -70,18 +69,11 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool isWanted,
                 : Text::tr(
                       "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
             {}, facts);
-    else if (tlsMode.checksCertificate)
-        run.report(kTls, ProbeStatus::Warned,
-                   Text::tr("Encrypted with %1; the driver also checks the certificate, which this "
-                            "test does not")
-                       .arg(version),
-                   Text::tr("Import it into Java's truststore on each node, or add "
-                            "verifyServerCertificate=false to the JDBC URL"),
-                   facts);
     else
-        run.report(kTls, ProbeStatus::Passed,
-                   Text::tr("Encrypted with %1; the certificate is not checked").arg(version), {},
-                   facts);
+        reportEncrypted(run, tlsMode, version,
+                        Text::tr("Import it into Java's truststore on each node, or add "
+                                 "verifyServerCertificate=false to the JDBC URL"),
+                        facts);
 }
 
 /// Whether the account can sign in once the connection is encrypted, where the options forbid it.
@@ -97,7 +89,7 @@ void reportRefusal(ProbeRun &run, const ProbeInput &input, const MySqlHandshake 
 {
     const MySqlAccount account = accountOf(input, handshake);
     const unsigned code = session.errorCode();
-    DatabaseFault fault = faultOf(session, input, run);
+    ProbeFault fault = faultOf(session, input, run);
     constexpr unsigned kOnlyEncrypted = 3159;
     if ((code == 1045 || code == kOnlyEncrypted) && handshake.greeting.offersTls &&
         !account.withTls && wouldSignInWithTls(run, account))
@@ -107,37 +99,29 @@ void reportRefusal(ProbeRun &run, const ProbeInput &input, const MySqlHandshake 
                 ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
                            "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
                 : Text::tr("Remove useSSL=false from the JDBC URL")};
-    run.report(kSignIn, ProbeStatus::Failed, fault.summary, fault.hint,
+    run.giveUp(kSignIn, fault, Text::tr("Requires the sign-in"),
                {{u"errorCode"_s, int(code)}, {u"user"_s, account.user}});
-    run.skipRest(Text::tr("Requires the sign-in"));
 }
 
-/// Signs in; reports the encryption and the sign-in. nullptr where it came to nothing.
-std::unique_ptr<MySqlSession> signIn(ProbeRun &run, const ProbeInput &input,
-                                     const MySqlHandshake &handshake)
+/// Signs in; reports the encryption, and a sign-in that came to nothing.
+bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
+            MySqlSession &session)
 {
-    const TlsMode tlsMode =
-        tlsModeOf(input.plan.connection().urlOptions, usesConnectorJ5(input.plan.connection()));
-    if (!handshake.greeting.offersTls && !reportTlsNotOffered(run, tlsMode)) {
-        run.skipRest(Text::tr("Requires the encryption"));
-        return nullptr;
-    }
-    auto session = std::make_unique<MySqlSession>(run);
-    const bool isOpen = session->open(accountOf(input, handshake));
-    if (!isOpen && !session->isTimeUp() && isTlsFault(session->errorCode())) {
-        const DatabaseFault fault = faultOf(*session, input, run);
-        run.report(kTls, ProbeStatus::Failed, fault.summary, fault.hint, {{u"offered"_s, true}});
-        run.skipRest(Text::tr("Requires the encryption"));
-        return nullptr;
+    const DatabaseConnection &mysql = input.plan.connection();
+    const TlsMode tlsMode = tlsModeOf(mysql.urlOptions, usesConnectorJ5(mysql));
+    if (!handshake.greeting.offersTls && !reportTlsNotOffered(run, tlsMode))
+        return false;
+    const bool isOpen = session.open(accountOf(input, handshake));
+    if (!isOpen && !session.isTimeUp() && session.errorCode() == MySqlSession::kNoTls) {
+        run.giveUp(kTls, faultOf(session, input, run), Text::tr("Requires the encryption"),
+                   {{u"offered"_s, true}});
+        return false;
     }
     if (handshake.greeting.offersTls)
-        reportTlsOffered(run, tlsMode, usesTls(input.plan.connection(), handshake.greeting),
-                         *session);
-    if (!isOpen) {
-        reportRefusal(run, input, handshake, *session);
-        return nullptr;
-    }
-    return session;
+        reportTlsOffered(run, tlsMode, usesTls(mysql, handshake.greeting), session);
+    if (!isOpen)
+        reportRefusal(run, input, handshake, session);
+    return isOpen;
 }
 
 void reportServer(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
@@ -157,22 +141,17 @@ void reportServer(ProbeRun &run, const ProbeInput &input, const MySqlServer &ser
 void testMySql(ProbeRun &run, const ProbeInput &input)
 {
     const auto handshake = readMySqlGreeting(run, input.plan.connection());
-    if (!handshake) {
-        run.report(kServer, ProbeStatus::Failed, handshake.error().summary, handshake.error().hint);
-        return run.skipRest(Text::tr("Requires the server"));
-    }
+    if (!handshake)
+        return run.giveUp(kServer, handshake.error(), Text::tr("Requires the server"));
     reportGreeting(run, input.plan.connection(), handshake->greeting);
-    const std::unique_ptr<MySqlSession> session = signIn(run, input, *handshake);
-    if (session == nullptr)
+    MySqlSession session(run);
+    if (!signIn(run, input, *handshake, session))
         return;
     const std::optional<MySqlServer> server =
-        readMySqlServer(*session, input, run, handshake->greeting);
-    if (!server) {
-        const DatabaseFault fault = faultOf(*session, input, run);
-        run.report(kSignIn, ProbeStatus::Failed, fault.summary, fault.hint,
-                   {{u"errorCode"_s, int(session->errorCode())}});
-        return run.skipRest(Text::tr("Requires the sign-in"));
-    }
+        readMySqlServer(session, input, run, handshake->greeting);
+    if (!server)
+        return run.giveUp(kSignIn, faultOf(session, input, run), Text::tr("Requires the sign-in"),
+                          {{u"errorCode"_s, int(session.errorCode())}});
     run.report(kSignIn, ProbeStatus::Passed, Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
     reportServer(run, input, *server);

@@ -169,7 +169,6 @@ bool MySqlSession::isTimeUp() const
 
 unsigned MySqlSession::errorCode() const
 {
-    constexpr unsigned kNoTls = 2026;
     return m_hasLostTls ? kNoTls : mysql_errno(m_mysql);
 }
 

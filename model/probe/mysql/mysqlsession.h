@@ -27,6 +27,9 @@ struct MySqlAccount {
 /// server asks for. Lives in one thread.
 class MySqlSession {
 public:
+    /// The error code where no encrypted connection came about.
+    static constexpr unsigned kNoTls = 2026;
+
     explicit MySqlSession(const ProbeRun &run);
     ~MySqlSession();
     Q_DISABLE_COPY_MOVE(MySqlSession)

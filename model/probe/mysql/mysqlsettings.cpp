@@ -14,22 +14,16 @@ namespace das {
 
 namespace {
 
-/// One thing that a check found; the worst one decides.
-struct Note {
-    ProbeStatus status;
-    QString summary;
-    QString hint;
-};
-
-CheckResult verdictOf(const QList<Note> &notes, const QString &allIsWell, const QString &advice,
-                      const QJsonObject &facts)
+/// Several things that a check found, as one; the worst decides.
+CheckResult verdictOf(const QList<CheckResult> &notes, const QString &allIsWell,
+                      const QString &advice, const QJsonObject &facts)
 {
     if (notes.isEmpty())
         return {ProbeStatus::Passed, allIsWell, advice, facts};
     CheckResult verdict{ProbeStatus::Warned, {}, {}, facts};
     QStringList summaries;
     QStringList hints;
-    for (const Note &note : notes) {
+    for (const CheckResult &note : notes) {
         if (note.status == ProbeStatus::Failed)
             verdict.status = ProbeStatus::Failed;
         summaries.append(note.summary);
@@ -113,8 +107,8 @@ bool holdsWideRecords(const ProbeInput &input, const PlannedDatabase &database)
 }
 
 /// What the character set of an existing database leads to; nothing where it fits.
-std::optional<Note> encodingNote(const ProbeInput &input, const MySqlServer &server,
-                                 const PlannedDatabase &database)
+std::optional<CheckResult> encodingNote(const ProbeInput &input, const MySqlServer &server,
+                                        const PlannedDatabase &database)
 {
     const QString name = server.schemaNamed(database.name);
     const QString characterSet = server.schemas.value(name).characterSet;
@@ -124,10 +118,10 @@ std::optional<Note> encodingNote(const ProbeInput &input, const MySqlServer &ser
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
     const auto tooLong = [&](const QString &error) {
-        return Note{ProbeStatus::Failed,
-                    Text::tr("%1 is %2: its tables would fail with error %3")
-                        .arg(database.name, characterSet, error),
-                    hint};
+        return CheckResult{ProbeStatus::Failed,
+                           Text::tr("%1 is %2: its tables would fail with error %3")
+                               .arg(database.name, characterSet, error),
+                           hint};
     };
     if (holdsWideRecords(input, database))
         return tooLong(u"1118"_s);
@@ -145,20 +139,20 @@ std::optional<Note> encodingNote(const ProbeInput &input, const MySqlServer &ser
                            ? u"1071"_s
                            : u"1709"_s);
     if (!profileOf(input).traits.strictScript)
-        return Note{ProbeStatus::Warned,
-                    Text::tr("%1 is %2, but the script of this version expects latin1")
-                        .arg(database.name, characterSet),
-                    hint};
+        return CheckResult{ProbeStatus::Warned,
+                           Text::tr("%1 is %2, but the script of this version expects latin1")
+                               .arg(database.name, characterSet),
+                           hint};
     return {};
 }
 
-QList<Note> replicationNotes(const ProbeInput &input, const MySqlServer &server)
+QList<CheckResult> replicationNotes(const ProbeInput &input, const MySqlServer &server)
 {
     const QString provider = server.variables.value(u"wsrep_provider"_s);
     const bool isGalera =
         server.isOn(u"wsrep_on"_s) && !provider.isEmpty() && provider != "none"_L1;
     const bool isGroup = !server.variables.value(u"group_replication_group_name"_s).isEmpty();
-    QList<Note> notes;
+    QList<CheckResult> notes;
     if (isGalera || isGroup)
         notes.append(
             {ProbeStatus::Warned,
@@ -200,7 +194,7 @@ bool mayWriteAnyway(const MySqlServer &server)
     });
 }
 
-QList<Note> readOnlyNotes(const MySqlServer &server)
+QList<CheckResult> readOnlyNotes(const MySqlServer &server)
 {
     const bool isForAll = server.isOn(u"super_read_only"_s) || server.isOn(u"innodb_read_only"_s);
     if (!isForAll && !server.isOn(u"read_only"_s))
@@ -213,7 +207,7 @@ QList<Note> readOnlyNotes(const MySqlServer &server)
 /// Beyond this the nodes and HBase fall out of step (facts: clustering, clocks).
 constexpr qint64 kHarmfulSeconds = 30;
 
-QList<Note> clockNotes(const MySqlServer &server)
+QList<CheckResult> clockNotes(const MySqlServer &server)
 {
     const qint64 seconds = std::abs(server.clockAheadSeconds);
     if (seconds <= kHarmfulSeconds)
@@ -226,7 +220,7 @@ QList<Note> clockNotes(const MySqlServer &server)
 }
 
 /// A script that broke off cannot be repeated (facts: databases, tables).
-QList<Note> halfScriptNotes(const MySqlServer &server, const PlannedDatabase &database)
+QList<CheckResult> halfScriptNotes(const MySqlServer &server, const PlannedDatabase &database)
 {
     if (database.tables != TableSource::ServerScript || !hasRegistry(server, database) ||
         hasUsers(server, database))
@@ -239,7 +233,7 @@ QList<Note> halfScriptNotes(const MySqlServer &server, const PlannedDatabase &da
 
 /// Where the script of 5.6 does not run, the one of 5.7 does; versions without it need a session
 /// that allows zero dates (facts: databases, mysql scripts).
-Note zeroDateNote(const QString &script)
+CheckResult zeroDateNote(const QString &script)
 {
     const QString summary = Text::tr(
         "sql_mode contains NO_ZERO_DATE, so dbscripts/mysql.sql and -Dsetup fail with error 1067");
@@ -277,7 +271,7 @@ QString namesHint(const ProbeInput &input, const MySqlServer &server)
 
 CheckResult encodingVerdict(const ProbeInput &input, const MySqlServer &server)
 {
-    QList<Note> notes;
+    QList<CheckResult> notes;
     QJsonObject databases;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         const QString name = server.schemaNamed(database.name);
@@ -286,7 +280,7 @@ CheckResult encodingVerdict(const ProbeInput &input, const MySqlServer &server)
         const MySqlSchema schema = server.schemas.value(name);
         databases.insert(database.name, QJsonObject{{u"characterSet"_s, schema.characterSet},
                                                     {u"collation"_s, schema.collation}});
-        if (const std::optional<Note> note = encodingNote(input, server, database))
+        if (const std::optional<CheckResult> note = encodingNote(input, server, database))
             notes.append(*note);
     }
     const QJsonObject facts{
@@ -308,7 +302,7 @@ CheckResult settingsVerdict(const ProbeInput &input, const MySqlServer &server)
     // Its script has several columns with the current time, which 5.5 refuses.
     const bool takesNewScript =
         isStrict && (server.version.isMariaDb || server.version.isMySqlFrom(5, 6));
-    QList<Note> notes = readOnlyNotes(server);
+    QList<CheckResult> notes = readOnlyNotes(server);
     QJsonObject tables;
     QStringList scripts;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {

@@ -1,5 +1,6 @@
 #include "probe/mysql/mysqlsignin.h"
 
+#include "probe/databases/databaseplaces.h"
 #include "probe/probesocket.h"
 #include "support/text.h"
 
@@ -9,40 +10,32 @@ namespace {
 
 constexpr qsizetype kPacketHeaderSize = 4;
 
-DatabaseCaller callerOf(const ProbeInput &input)
-{
-    return {input.plan.connection().user, databaseTarget(input.plan.connection()),
-            !input.secrets.value(kDatabasePasswordName).isEmpty()};
-}
-
-tl::unexpected<DatabaseFault> otherProtocol(ProbeSocket &socket, const DatabaseConnection &mysql,
-                                            QByteArray bytes, const ProbeRun &run)
+tl::unexpected<ProbeFault> otherProtocol(ProbeSocket &socket, const DatabaseConnection &mysql,
+                                         QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kEnoughToSee = 40;
     if (bytes.size() <= kPacketHeaderSize)
         bytes += socket.readUntil("\n", kEnoughToSee);
-    return tl::unexpected(DatabaseFault{
+    return tl::unexpected(ProbeFault{
         Text::tr("%1 is not a MySQL server: %2").arg(databaseTarget(mysql), protocolOf(bytes, run)),
         Text::tr("Check the port; MySQL's is 3306 by default")});
 }
 
 } // namespace
 
-tl::expected<MySqlHandshake, DatabaseFault> readMySqlGreeting(ProbeRun &run,
-                                                              const DatabaseConnection &mysql)
+ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConnection &mysql)
 {
     ProbeSocket socket(run, mysql.host.trimmed(), mysql.port);
-    if (!socket.connectToHost())
-        return tl::unexpected(socketFault(socket, *mysql.type));
-    const QByteArray header = socket.read(kPacketHeaderSize);
+    const QByteArray header =
+        socket.connectToHost() ? socket.read(kPacketHeaderSize) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return tl::unexpected(socketFault(socket, *mysql.type));
+        return tl::unexpected(socket.fault(mysql.type->title));
     const qsizetype length = greetingLength(header);
     if (length == 0)
         return otherProtocol(socket, mysql, header, run);
     const QByteArray body = socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return tl::unexpected(socketFault(socket, *mysql.type));
+        return tl::unexpected(socket.fault(mysql.type->title));
     const Result<MySqlGreeting> greeting = parseGreeting(body);
     if (!greeting)
         return otherProtocol(socket, mysql, header + body, run);
@@ -55,19 +48,18 @@ tl::expected<MySqlHandshake, DatabaseFault> readMySqlGreeting(ProbeRun &run,
 MySqlAccount accountOf(const ProbeInput &input, const MySqlHandshake &handshake)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    return {handshake.address, mysql.port, mysql.user, input.secrets.value(kDatabasePasswordName),
+    return {handshake.address, mysql.port, mysql.user, passwordOf(input),
             usesTls(mysql, handshake.greeting)};
 }
 
-DatabaseFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
+ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
 {
-    const DatabaseCaller caller = callerOf(input);
+    const DatabaseConnection &mysql = input.plan.connection();
+    const DatabaseCaller caller{mysql.user, databaseTarget(mysql), !passwordOf(input).isEmpty()};
     if (run.isCancelled())
         return {Text::tr("Stopped")};
     if (session.isTimeUp())
-        return {Text::tr("%1 is too slow: not finished within %2")
-                    .arg(caller.target, secondsText(run.budget())),
-                Text::tr("Check the load of the server, or allow more time for the test")};
+        return slowServerFault(caller.target, run);
     return mySqlFault(session.errorCode(), session.errorText(), caller);
 }
 

@@ -6,8 +6,6 @@
 #include "probe/mysql/mysqltls.h"
 #include "probe/probe.h"
 
-#include <tl/expected.hpp>
-
 namespace das {
 
 /// A server that greets.
@@ -17,13 +15,12 @@ struct MySqlHandshake {
 };
 
 /// Reads the greeting of the plan's server, without signing in.
-tl::expected<MySqlHandshake, DatabaseFault> readMySqlGreeting(ProbeRun &run,
-                                                              const DatabaseConnection &mysql);
+ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConnection &mysql);
 
 /// The account of the plan.
 MySqlAccount accountOf(const ProbeInput &input, const MySqlHandshake &handshake);
 
 /// Why the last call of the session failed.
-DatabaseFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run);
+ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run);
 
 } // namespace das

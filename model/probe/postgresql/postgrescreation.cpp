@@ -43,7 +43,8 @@ Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &c
 {
     const DatabaseConnection &server = input.plan.connection();
     const QList<DatabasePlace> places = databasePlaces(input);
-    const PostgresHandshakeResult handshake = readGreetingFor(run, input, places, server.user);
+    const PostgresHandshakeResult handshake =
+        readPostgresGreeting(run, input.plan.connection(), places, server.user);
     if (!handshake)
         return failAs(handshake.error().fault);
     const QList<PlannedDatabase> planned = plannedDatabases(input.plan);
@@ -66,9 +67,7 @@ Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &c
     if (names.isEmpty())
         return {};
     // A busy server writes everything to its disk first, for each.
-    const ProbeRun patient(
-        run.task(), run.budget() * names.size(), [](const ProbeReport &) {},
-        [&run] { return run.isCancelled(); });
+    const ProbeRun patient = run.part(run.budget() * names.size());
     const Result<SqlAnswer> done = askOne(patient, input, *handshake, statements);
     if (!done)
         return tl::unexpected(done.error());

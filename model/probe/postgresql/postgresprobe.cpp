@@ -20,18 +20,14 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
 {
     const PostgresHandshake &seen = handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServer) {
-        run.report(kServer, ProbeStatus::Failed, handshake.error().fault.summary,
-                   handshake.error().fault.hint);
-        run.skipRest(Text::tr("Requires the server"));
+        run.giveUp(kServer, handshake.error().fault, Text::tr("Requires the server"));
         return false;
     }
     run.report(kServer, ProbeStatus::Passed,
                Text::tr("%1 responds: %2").arg(databaseTarget(server), server.type->title), {},
                {{u"product"_s, server.type->title}});
     if (!handshake && handshake.error().check == kTls) {
-        run.report(kTls, ProbeStatus::Failed, handshake.error().fault.summary,
-                   handshake.error().fault.hint);
-        run.skipRest(Text::tr("Requires the encryption"));
+        run.giveUp(kTls, handshake.error().fault, Text::tr("Requires the encryption"));
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
@@ -44,27 +40,19 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
     else if (seen.tlsVersion.isEmpty())
         run.report(kTls, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
                    facts);
-    else if (tlsMode.checksCertificate)
-        run.report(
-            kTls, ProbeStatus::Warned,
-            Text::tr("Encrypted with %1; the driver also checks the certificate, which this "
-                     "test does not")
-                .arg(seen.tlsVersion),
+    else
+        reportEncrypted(
+            run, tlsMode, seen.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
-            facts);
-    else
-        run.report(
-            kTls, ProbeStatus::Passed,
-            Text::tr("Encrypted with %1; the certificate is not checked").arg(seen.tlsVersion), {},
             facts);
     return true;
 }
 
 /// The accounts of a server.
 struct Accounts {
-    QList<SqlSession> sessions;   ///< of those that a password may be sent for
-    QList<DatabaseFault> refused; ///< why others do not get in
+    QList<SqlSession> sessions; ///< of those that a password may be sent for
+    QList<ProbeFault> refused;  ///< why others do not get in
     bool needScram = false;
 };
 
@@ -88,7 +76,8 @@ Accounts readAllGreetings(ProbeRun &run, const ProbeInput &input,
     add(first, input.plan.connection().user, passwordOf(input));
     for (const DatabasePlace &place : places) {
         if (!known.contains(place.user))
-            add(readGreetingFor(run, input, places, place.user), place.user, place.password);
+            add(readPostgresGreeting(run, input.plan.connection(), places, place.user), place.user,
+                place.password);
     }
     return accounts;
 }
@@ -113,7 +102,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
             readServer(server, session.user, reply->answers[i]);
     }
     const QStringList users = server.accounts.keys();
-    const DatabaseFault fault =
+    const ProbeFault fault =
         accounts.refused.value(0, {Text::tr("%1 signed in").arg(listed(users)), {}});
     run.report(kSignIn, accounts.refused.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                fault.summary, fault.hint,
@@ -143,7 +132,7 @@ void readPlaces(ProbeRun &run, const ProbeInput &input, const PostgresHandshake 
             reply ? reply->answers[i] : SqlAnswer{{}, reply.error().text(), {}};
         asked[i]->found = readSchema(answer);
         asked[i]->fault =
-            faultOf(run, input.plan.connection(), sessions[i], answer).value_or(DatabaseFault());
+            faultOf(run, input.plan.connection(), sessions[i], answer).value_or(ProbeFault());
     }
 }
 
@@ -154,7 +143,8 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     const QList<DatabasePlace> places = databasePlaces(input);
     for (const DatabasePlace &place : places)
         server.places.append({place});
-    const PostgresHandshakeResult first = readGreetingFor(run, input, places, connection.user);
+    const PostgresHandshakeResult first =
+        readPostgresGreeting(run, input.plan.connection(), places, connection.user);
     if (!reportHandshake(run, connection, first))
         return;
     PostgresHandshake handshake = first ? *first : first.error().handshake;

@@ -3,8 +3,6 @@
 #include "probe/postgresql/postgresrelay.h"
 #include "support/text.h"
 
-#include <algorithm>
-
 namespace das {
 
 namespace {
@@ -41,16 +39,6 @@ bool isTrue(const QString &cell)
 
 } // namespace
 
-PostgresHandshakeResult readGreetingFor(ProbeRun &run, const ProbeInput &input,
-                                        const QList<DatabasePlace> &places, const QString &user)
-{
-    QStringList databases{u"postgres"_s};
-    const auto own = std::ranges::find(places, user, &DatabasePlace::user);
-    if (own != places.end())
-        databases.append(own->database);
-    return readPostgresGreeting(run, input.plan.connection(), user, databases);
-}
-
 Result<SqlReply> askPostgres(const ProbeRun &run, const DatabaseConnection &server,
                              const PostgresHandshake &handshake, const QList<SqlSession> &sessions)
 {
@@ -59,8 +47,8 @@ Result<SqlReply> askPostgres(const ProbeRun &run, const DatabaseConnection &serv
                           u"gssencmode=disable;sslmode=disable"_s, sessions});
 }
 
-std::optional<DatabaseFault> faultOf(const ProbeRun &run, const DatabaseConnection &server,
-                                     const SqlSession &session, const SqlAnswer &answer)
+std::optional<ProbeFault> faultOf(const ProbeRun &run, const DatabaseConnection &server,
+                                  const SqlSession &session, const SqlAnswer &answer)
 {
     if (!answer.error.isEmpty())
         return postgresFault(run.quoted(saidIn(answer.error)), answer.code,
@@ -68,11 +56,11 @@ std::optional<DatabaseFault> faultOf(const ProbeRun &run, const DatabaseConnecti
     if (answer.results.size() == session.statements.size())
         return std::nullopt;
     if (run.isCancelled())
-        return DatabaseFault{Text::tr("Stopped")};
-    return DatabaseFault{Text::tr("%1 did not finish the sign-in of %2 within %3")
-                             .arg(databaseTarget(server), session.user, secondsText(run.budget())),
-                         Text::tr("Check the load of the server, and proxies or firewalls on the "
-                                  "way. Or allow more time for the test")};
+        return ProbeFault{Text::tr("Stopped")};
+    return ProbeFault{Text::tr("%1 did not finish the sign-in of %2 within %3")
+                          .arg(databaseTarget(server), session.user, secondsText(run.budget())),
+                      Text::tr("Check the load of the server, and proxies or firewalls on the "
+                               "way. Or allow more time for the test")};
 }
 
 QStringList serverQuestions(const QList<DatabasePlace> &places)

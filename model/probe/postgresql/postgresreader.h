@@ -11,18 +11,13 @@ namespace das {
 /// What has Qt's driver for it.
 inline constexpr QLatin1StringView kPostgresPackage{"libqt6sql6-psql"};
 
-using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresFault>;
-/// Asks for "postgres", which is usually there; where an account may not, for its own database.
-PostgresHandshakeResult readGreetingFor(ProbeRun &run, const ProbeInput &input,
-                                        const QList<DatabasePlace> &places, const QString &user);
-
 /// Several sessions through one door.
 Result<SqlReply> askPostgres(const ProbeRun &run, const DatabaseConnection &server,
                              const PostgresHandshake &handshake, const QList<SqlSession> &sessions);
 
 /// Why a session did not come to its end; nothing where it did.
-std::optional<DatabaseFault> faultOf(const ProbeRun &run, const DatabaseConnection &server,
-                                     const SqlSession &session, const SqlAnswer &answer);
+std::optional<ProbeFault> faultOf(const ProbeRun &run, const DatabaseConnection &server,
+                                  const SqlSession &session, const SqlAnswer &answer);
 
 /// What an account asks about itself, the server and the databases of `places`.
 QStringList serverQuestions(const QList<DatabasePlace> &places);

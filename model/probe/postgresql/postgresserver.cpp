@@ -22,7 +22,7 @@ QString quotedName(const QString &name)
 }
 
 /// Several faults of places in one answer: the first in words, the others by name.
-CheckResult faultsVerdict(const QList<std::pair<QString, DatabaseFault>> &faults,
+CheckResult faultsVerdict(const QList<std::pair<QString, ProbeFault>> &faults,
                           const QJsonObject &facts)
 {
     QStringList others;
@@ -30,14 +30,14 @@ CheckResult faultsVerdict(const QList<std::pair<QString, DatabaseFault>> &faults
         if (!others.contains(database) && database != faults.first().first)
             others.append(database);
     }
-    DatabaseFault first = faults.first().second;
+    ProbeFault first = faults.first().second;
     if (!others.isEmpty())
         first.summary += u"; "_s + Text::tr("similar problems with %1").arg(listed(others));
     return {ProbeStatus::Failed, first.summary, first.hint, facts};
 }
 
 /// What keeps the account of a purpose from its tables; an empty summary where nothing does.
-DatabaseFault faultOf(const PostgresPlace &place)
+ProbeFault faultOf(const PostgresPlace &place)
 {
     if (!place.found)
         return place.fault;
@@ -101,12 +101,12 @@ CheckResult rightsVerdict(const PostgresServer &server)
 {
     if (server.databases.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
-    QList<std::pair<QString, DatabaseFault>> faults;
+    QList<std::pair<QString, ProbeFault>> faults;
     QStringList databases;
     for (const PostgresPlace &place : server.places) {
         if (!server.databases.contains(place.database))
             continue;
-        const DatabaseFault fault = faultOf(place);
+        const ProbeFault fault = faultOf(place);
         if (fault.summary.isEmpty())
             continue;
         faults.append({place.database, fault});

@@ -20,7 +20,7 @@ struct PostgresSchema {
 /// The same as its account sees it.
 struct PostgresPlace : DatabasePlace {
     std::optional<PostgresSchema> found = {}; ///< nothing where the database did not open
-    DatabaseFault fault = {};                 ///< why it did not, unless the sign-in tells that
+    ProbeFault fault = {};                    ///< why it did not, unless the sign-in tells that
 };
 
 struct PostgresDatabase {

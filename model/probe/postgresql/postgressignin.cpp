@@ -69,7 +69,7 @@ const QList<PostgresFaultWords> &postgresFaultWords()
     return words;
 }
 
-tl::unexpected<PostgresFault> failed(const QString &check, const DatabaseFault &fault)
+tl::unexpected<PostgresFault> failed(const QString &check, const ProbeFault &fault)
 {
     return tl::unexpected(PostgresFault{check, fault});
 }
@@ -92,7 +92,7 @@ tl::expected<void, PostgresFault> encrypt(ProbeSocket &socket, PostgresHandshake
         return {};
     const QByteArray answer = socket.write(tlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return failed(kServer, socketFault(socket, *server.type));
+        return failed(kServer, socket.fault(server.type->title));
     if (answer != "S" && answer != "N")
         return notPostgres(socket, server, answer, run);
     handshake.offersTls = answer == "S";
@@ -102,25 +102,23 @@ tl::expected<void, PostgresFault> encrypt(ProbeSocket &socket, PostgresHandshake
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
     if (handshake.offersTls && !socket.startTls())
-        return failed(kTls,
-                      {Text::tr("Cannot establish an encrypted connection to %1: %2")
-                           .arg(databaseTarget(server),
-                                run.quoted(socketFault(socket, *server.type).summary)),
-                       Text::tr("Check the server's certificate and ssl_min_protocol_version")});
+        return failed(
+            kTls,
+            {Text::tr("Cannot establish an encrypted connection to %1: %2")
+                 .arg(databaseTarget(server), run.quoted(socket.fault(server.type->title).summary)),
+             Text::tr("Check the server's certificate and ssl_min_protocol_version")});
     handshake.tlsVersion = socket.tlsVersion();
     return {};
 }
 
-tl::expected<PostgresHandshake, PostgresFault> requestGreeting(ProbeRun &run,
-                                                               const DatabaseConnection &server,
-                                                               const QString &user,
-                                                               const QString &database)
+PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection &server,
+                                        const QString &user, const QString &database)
 {
     PostgresHandshake handshake;
     handshake.database = database;
     ProbeSocket socket(run, server.host.trimmed(), server.port, true);
     if (!socket.connectToHost())
-        return failed(kServer, socketFault(socket, *server.type));
+        return failed(kServer, socket.fault(server.type->title));
     handshake.address = socket.address();
     if (const auto done = encrypt(socket, handshake, server, run); !done)
         return tl::unexpected(done.error());
@@ -129,7 +127,7 @@ tl::expected<PostgresHandshake, PostgresFault> requestGreeting(ProbeRun &run,
     if (const qsizetype length = postgresLength(answer); length > 0)
         answer += socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return failed(kServer, socketFault(socket, *server.type));
+        return failed(kServer, socket.fault(server.type->title));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(answer);
     if (!greeting)
         return notPostgres(socket, server, answer, run);
@@ -154,17 +152,15 @@ TlsMode postgresTlsMode(const QString &urlOptions)
             true, mode.startsWith("verify"_L1)};
 }
 
-tl::expected<PostgresHandshake, PostgresFault>
-readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server, const QString &user,
-                     const QStringList &databases)
+PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
+                                             const QList<DatabasePlace> &places,
+                                             const QString &user)
 {
     const DatabaseCaller caller{user, databaseTarget(server)};
-    tl::expected<PostgresHandshake, PostgresFault> handshake;
-    for (const QString &database : databases) {
-        handshake = requestGreeting(run, server, user, database);
-        if (!handshake || handshake->greeting.sqlState != kNoEntry)
-            break;
-    }
+    PostgresHandshakeResult handshake = requestGreeting(run, server, user, u"postgres"_s);
+    const auto own = std::ranges::find(places, user, &DatabasePlace::user);
+    if (handshake && handshake->greeting.sqlState == kNoEntry && own != places.end())
+        handshake = requestGreeting(run, server, user, own->database);
     if (!handshake)
         return handshake;
     const PostgresGreeting &greeting = handshake->greeting;
@@ -183,8 +179,7 @@ readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server, const QStr
     return handshake;
 }
 
-DatabaseFault postgresFault(const QString &said, const QString &sqlState,
-                            const DatabaseCaller &caller)
+ProbeFault postgresFault(const QString &said, const QString &sqlState, const DatabaseCaller &caller)
 {
     const auto known =
         std::ranges::find_if(postgresFaultWords(), [&](const PostgresFaultWords &words) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "probe/databases/databasecheck.h"
+#include "probe/databases/databaseplaces.h"
 #include "probe/postgresql/postgresgreeting.h"
 
 #include <tl/expected.hpp>
@@ -23,22 +24,24 @@ inline constexpr const char *kWeakerSignIn = "weaker sign-in than at first";
 /// Why nobody signs in, and what was seen before.
 struct PostgresFault {
     QString check; ///< to which it belongs: "server", "tls" or "sign-in"
-    DatabaseFault fault;
+    ProbeFault fault;
     PostgresHandshake handshake = {};
 };
+
+using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresFault>;
 
 /// What the URL options ask of the driver: sslmode, and ssl of older ones.
 TlsMode postgresTlsMode(const QString &urlOptions);
 
-/// Asks the plan's server how `user` signs in to the first of `databases` that the account may ask
-/// for. A fault where no password may be sent: nobody is wanted, or it would be readable on its
-/// way.
-tl::expected<PostgresHandshake, PostgresFault>
-readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server, const QString &user,
-                     const QStringList &databases);
+/// Asks the plan's server how `user` signs in to "postgres", which is usually there; where the
+/// account may not, to its own database of `places`. A fault where no password may be sent: nobody
+/// is wanted, or it would be readable on its way.
+PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
+                                             const QList<DatabasePlace> &places,
+                                             const QString &user);
 
 /// The words for a refusal, by its SQL state or, where the driver does not tell that, by its text.
-DatabaseFault postgresFault(const QString &said, const QString &sqlState,
-                            const DatabaseCaller &caller);
+ProbeFault postgresFault(const QString &said, const QString &sqlState,
+                         const DatabaseCaller &caller);
 
 } // namespace das

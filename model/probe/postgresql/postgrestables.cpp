@@ -29,7 +29,8 @@ Result<bool> fillOnPostgres(ProbeRun &run, const ProbeInput &input, const Databa
                             const TableStatements &statements)
 {
     const DatabasePlace &place = database.place;
-    const PostgresHandshakeResult handshake = readGreetingFor(run, input, {place}, place.user);
+    const PostgresHandshakeResult handshake =
+        readPostgresGreeting(run, input.plan.connection(), {place}, place.user);
     if (!handshake)
         return failAs(handshake.error().fault);
     const Result<SqlAnswer> answer =

@@ -52,13 +52,11 @@ Result<SqlReply> ask(const ProbeRun &run, const QString &address, int port,
 }
 
 /// Why a session came to nothing.
-DatabaseFault faultOf(const ProbeRun &run, const DatabaseCaller &caller, const SqlAnswer &answer)
+ProbeFault faultOf(const ProbeRun &run, const DatabaseCaller &caller, const SqlAnswer &answer)
 {
     const QString said = run.quoted(answer.error);
     if (said.isEmpty())
-        return {Text::tr("%1 is too slow: not finished within %2")
-                    .arg(caller.target, secondsText(run.budget())),
-                Text::tr("Check the load of the server, or allow more time for the test")};
+        return slowServerFault(caller.target, run);
     if (answer.code.contains("18456"_L1) || said.contains("Login failed"_L1))
         return {faultText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
@@ -69,8 +67,8 @@ DatabaseFault faultOf(const ProbeRun &run, const DatabaseCaller &caller, const S
 }
 
 /// What keeps an account from its tables; an empty summary where nothing does.
-DatabaseFault faultOf(const ProbeRun &run, const QString &target, const DatabasePlace &place,
-                      const SqlAnswer &answer)
+ProbeFault faultOf(const ProbeRun &run, const QString &target, const DatabasePlace &place,
+                   const SqlAnswer &answer)
 {
     if (answer.results.isEmpty())
         return faultOf(run, {place.user, target}, answer);
@@ -94,7 +92,7 @@ QStringList reportPlaces(ProbeRun &run, const ProbeInput &input, const QString &
     const auto reply = ask(run, address, port, places,
                            u"SELECT HAS_PERMS_BY_NAME(DB_NAME(), 'DATABASE', 'CREATE TABLE'), "
                            "(SELECT COUNT(*) FROM sys.tables)"_s);
-    DatabaseFault fault{reply ? QString() : reply.error().text(), {}};
+    ProbeFault fault{reply ? QString() : reply.error().text(), {}};
     for (qsizetype i = 0; reply && i < places.size(); ++i) {
         const SqlAnswer &answer = reply->answers[i];
         if (!answer.results.isEmpty())
@@ -130,7 +128,7 @@ std::optional<QStringList> testByOdbc(ProbeRun &run, const ProbeInput &input,
     }
     const SqlAnswer &answer = reply->answers.first();
     if (answer.results.isEmpty()) {
-        const DatabaseFault fault = faultOf(run, {server.user, databaseTarget(server)}, answer);
+        const ProbeFault fault = faultOf(run, {server.user, databaseTarget(server)}, answer);
         run.report(kSignIn, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }

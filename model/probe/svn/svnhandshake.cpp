@@ -22,28 +22,22 @@ QString protocolOfScheme(const QString &scheme)
     return scheme == "https"_L1 ? u"TLS"_s : u"HTTP"_s;
 }
 
-bool isTlsRecord(const QByteArray &bytes)
+/// Reads the server's first answer into `bytes`; false where it begins as none of that scheme does.
+bool readFirstAnswer(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
 {
-    return bytes.startsWith("\x16\x03") || bytes.startsWith("\x15\x03");
-}
-
-/// How an answer begins, and how it goes on once it began so.
-struct Expected {
-    qsizetype beginning;
-    bool (*isRight)(const QByteArray &begin);
-    QByteArray end; ///< empty: the beginning says enough
-    qsizetype limit;
-};
-
-Expected expectedOf(const QString &scheme)
-{
-    if (scheme == "svn"_L1)
-        return {12, [](const QByteArray &begin) { return begin == "( success ( "; }, " ) ) ) ",
-                kMaxSvnGreetingLength};
-    if (scheme == "https"_L1)
-        return {2, isTlsRecord, {}, 0};
-    return {5, [](const QByteArray &begin) { return begin == "HTTP/"; }, "\r\n\r\n",
-            kMaxHeadLength};
+    if (target.scheme == "https"_L1) {
+        bytes = socket.write(tlsClientHello()) ? socket.read(2) : QByteArray();
+        return bytes == "\x16\x03" || bytes == "\x15\x03"; // the beginning says enough
+    }
+    const bool isSvn = target.scheme == "svn"_L1;
+    const QByteArray beginning = isSvn ? "( success ( "_ba : "HTTP/"_ba;
+    if (isSvn || socket.write(httpOptionsRequest(target)))
+        bytes = socket.read(beginning.size());
+    if (bytes != beginning)
+        return false;
+    bytes += isSvn ? socket.readUntil(" ) ) ) ", kMaxSvnGreetingLength)
+                   : socket.readUntil("\r\n\r\n", kMaxHeadLength);
+    return true;
 }
 
 QString hintOfWrongProtocol(const SvnTarget &target, const QByteArray &bytes)
@@ -55,27 +49,6 @@ QString hintOfWrongProtocol(const SvnTarget &target, const QByteArray &bytes)
     if (target.scheme != "svn"_L1 && bytes.startsWith("( success "))
         return Text::tr("Use svn:// for this port");
     return Text::tr("Check scheme and port. svnserve usually has port 3690, web servers 80 or 443");
-}
-
-SvnHandshake wrongProtocol(const SvnTarget &target, ProbeSocket &socket, QByteArray bytes,
-                           const ProbeRun &run)
-{
-    if (socket.failure() == SocketFailure::None && socket.hasBytes())
-        bytes += socket.readSome(kSample);
-    SvnHandshake handshake;
-    handshake.summary = Text::tr("%1 does not use %2: %3")
-                            .arg(hostPort(target.host, target.port),
-                                 protocolOfScheme(target.scheme), protocolOf(bytes, run));
-    handshake.hint = hintOfWrongProtocol(target, bytes);
-    return handshake;
-}
-
-SvnHandshake failed(const SvnTarget &target, const ProbeSocket &socket)
-{
-    SvnHandshake handshake;
-    handshake.summary = socket.summary(protocolOfScheme(target.scheme));
-    handshake.hint = socket.hint();
-    return handshake;
 }
 
 QString headerIn(const QString &head, QLatin1StringView name)
@@ -152,37 +125,24 @@ QByteArray tlsClientHello()
     return "\x16\x03\x01"_ba + sized("\x01"_ba + sized(hello, 3), 2);
 }
 
-SvnHandshake readSvnGreeting(const SvnTarget &target, ProbeRun &run)
+ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run)
 {
+    const QString protocol = protocolOfScheme(target.scheme);
     ProbeSocket socket(run, target.host, target.port);
-    if (!socket.connectToHost())
-        return failed(target, socket);
-    if (target.scheme != "svn"_L1 &&
-        !socket.write(target.scheme == "https"_L1 ? tlsClientHello() : httpOptionsRequest(target)))
-        return failed(target, socket);
-    const Expected expected = expectedOf(target.scheme);
-    QByteArray bytes = socket.read(expected.beginning);
-    if (bytes.size() < expected.beginning)
-        return failed(target, socket);
-    if (!expected.isRight(bytes))
-        return wrongProtocol(target, socket, bytes, run);
-    if (!expected.end.isEmpty())
-        bytes += socket.readUntil(expected.end, expected.limit);
+    QByteArray bytes;
+    const bool beginsRight = socket.connectToHost() && readFirstAnswer(socket, target, bytes);
     if (socket.failure() != SocketFailure::None)
-        return failed(target, socket);
-    SvnHandshake handshake;
-    if (target.scheme == "http"_L1) {
-        const std::optional<HttpHead> head = parseHttpHead(bytes);
-        if (!head)
-            return wrongProtocol(target, socket, bytes, run);
-        handshake.http = *head;
-        handshake.answeredAt = QDateTime::currentDateTimeUtc();
-    } else if (target.scheme == "svn"_L1 && !parseSvnGreeting(bytes)) {
-        return wrongProtocol(target, socket, bytes, run);
-    }
-    handshake.isAnswered = true;
-    handshake.address = socket.address();
-    return handshake;
+        return tl::unexpected(socket.fault(protocol));
+    if (beginsRight && (target.scheme == "https"_L1 || parseSvnGreeting(bytes)))
+        return SvnHandshake{socket.address(), {}, {}};
+    if (const std::optional<HttpHead> head = parseHttpHead(bytes); beginsRight && head)
+        return SvnHandshake{socket.address(), *head, QDateTime::currentDateTimeUtc()};
+    if (socket.hasBytes())
+        bytes += socket.readSome(kSample);
+    return tl::unexpected(
+        ProbeFault{Text::tr("%1 does not use %2: %3")
+                       .arg(hostPort(target.host, target.port), protocol, protocolOf(bytes, run)),
+                   hintOfWrongProtocol(target, bytes)});
 }
 
 } // namespace das

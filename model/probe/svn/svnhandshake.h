@@ -46,15 +46,12 @@ QByteArray tlsClientHello();
 
 /// What the first knock at a repository's server found.
 struct SvnHandshake {
-    bool isAnswered = false;
-    QString address; ///< that the host's name stood for
-    QString summary; ///< what went wrong
-    QString hint;
+    QString address;      ///< that the host's name stood for
     HttpHead http;        ///< of http:// only
     QDateTime answeredAt; ///< by this machine's clock
 };
 
 /// Connects and looks whether the server there speaks the protocol of the URL.
-SvnHandshake readSvnGreeting(const SvnTarget &target, ProbeRun &run);
+ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run);
 
 } // namespace das

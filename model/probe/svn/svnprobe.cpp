@@ -44,12 +44,6 @@ struct SvnJob {
     bool inTenantFolder = true;
 };
 
-/// The words for what kept libsvn from doing what `check` is about.
-struct FailureWords {
-    QString summary;
-    QString hint = {};
-};
-
 /// The checks of one run, in their order.
 class SvnCheck {
 public:
@@ -64,8 +58,8 @@ public:
     void run();
 
 private:
-    FailureWords wordsFor(const QString &check) const;
-    void reportFailure(const QString &check);
+    /// What kept libsvn from doing what `check` is about.
+    ProbeFault wordsFor(const QString &check) const;
     bool reportServer();
     bool reportOpening();
     bool reportReading();
@@ -92,7 +86,8 @@ void SvnCheck::run()
         m_run.report(kCommit, ProbeStatus::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
-        reportFailure(kCommit);
+        const ProbeFault fault = wordsFor(kCommit);
+        m_run.report(kCommit, ProbeStatus::Failed, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimeUp)
             return m_run.skipRest(Text::tr("Not tested: the time was up"));
     }
@@ -103,12 +98,13 @@ void SvnCheck::run()
 
 bool SvnCheck::reportServer()
 {
-    m_handshake = readSvnGreeting(m_job.target, m_run);
-    if (!m_handshake.isAnswered) {
-        m_run.report(kSvnServer, ProbeStatus::Failed, m_handshake.summary, m_handshake.hint);
-        m_run.skipRest(Text::tr("Not tested: no Subversion server responded"));
+    const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_job.target, m_run);
+    if (!handshake) {
+        m_run.giveUp(kSvnServer, handshake.error(),
+                     Text::tr("Not tested: no Subversion server responded"));
         return false;
     }
+    m_handshake = *handshake;
     QJsonObject facts{{u"address"_s, m_handshake.address}};
     if (!m_handshake.http.server.isEmpty())
         facts.insert(u"server"_s, m_run.quoted(m_handshake.http.server));
@@ -131,8 +127,7 @@ bool SvnCheck::reportOpening()
     }
     if (failure == SvnFailure::WrongPassword || failure == SvnFailure::NoUser ||
         failure == SvnFailure::Readable) {
-        reportFailure(kSvnSignIn);
-        m_run.skipRest(Text::tr("Not tested: not signed in"));
+        m_run.giveUp(kSvnSignIn, wordsFor(kSvnSignIn), Text::tr("Not tested: not signed in"));
         return false;
     }
     if (m_isOpen || failure == SvnFailure::Forbidden)
@@ -146,15 +141,15 @@ bool SvnCheck::reportReading()
         const bool isForbidden = m_session.failure() == SvnFailure::Forbidden;
         if (isForbidden)
             m_run.report(kRepository, ProbeStatus::Skipped, Text::tr("Not visible"));
-        reportFailure(isForbidden ? kRead : kRepository);
-        m_run.skipRest(isForbidden ? Text::tr("Not tested: cannot read")
-                                   : Text::tr("Not tested: the repository is missing"));
+        const QString &check = isForbidden ? kRead : kRepository;
+        m_run.giveUp(check, wordsFor(check),
+                     isForbidden ? Text::tr("Not tested: cannot read")
+                                 : Text::tr("Not tested: the repository is missing"));
         return false;
     }
     reportRepository();
     if (!m_session.read(m_repository)) {
-        reportFailure(kRead);
-        m_run.skipRest(Text::tr("Not tested: cannot read"));
+        m_run.giveUp(kRead, wordsFor(kRead), Text::tr("Not tested: cannot read"));
         return false;
     }
     const QJsonObject facts{{u"missingFolders"_s, m_repository.missing.join(u'/')},
@@ -175,17 +170,8 @@ bool SvnCheck::reportReading()
     return true;
 }
 
-FailureWords timeWords(SvnFailure failure, const QString &target, const ProbeRun &run)
-{
-    if (failure == SvnFailure::Stopped)
-        return {Text::tr("Stopped")};
-    return {
-        Text::tr("%1 is too slow: not finished within %2").arg(target, secondsText(run.budget())),
-        Text::tr("Check the port and the load of the server, or allow more time for the test")};
-}
-
 /// `missing`: the URL of a folder that somebody else could make.
-FailureWords accessWords(const QString &check, const QString &user, const QString &missing)
+ProbeFault accessWords(const QString &check, const QString &user, const QString &missing)
 {
     const bool isCommit = check == kCommit;
     if (user.isEmpty())
@@ -201,23 +187,18 @@ FailureWords accessWords(const QString &check, const QString &user, const QStrin
                            .arg(missing))};
 }
 
-FailureWords otherWords(const QString &said, bool isNoSubversion)
-{
-    if (isNoSubversion)
-        return {Text::tr("A web server, but without Subversion at this URL: %1").arg(said),
-                Text::tr("Check host, port and path")};
-    return {Text::tr("The server responds with an error: %1").arg(said),
-            Text::tr("Check the log of the Subversion server")};
-}
-
-FailureWords SvnCheck::wordsFor(const QString &check) const
+ProbeFault SvnCheck::wordsFor(const QString &check) const
 {
     const QString said = m_run.quoted(m_session.reason());
     const QString user = m_job.credentials.user;
     switch (m_session.failure()) {
     case SvnFailure::TimeUp:
+        return {
+            Text::tr("%1 is too slow: not finished within %2")
+                .arg(hostAndPort(), secondsText(m_run.budget())),
+            Text::tr("Check the port and the load of the server, or allow more time for the test")};
     case SvnFailure::Stopped:
-        return timeWords(m_session.failure(), hostAndPort(), m_run);
+        return {Text::tr("Stopped")};
     case SvnFailure::WrongPassword:
         return {Text::tr("Access denied for %1: wrong user or password").arg(user),
                 Text::tr("Check user and password. Both are case-sensitive")};
@@ -240,13 +221,11 @@ FailureWords SvnCheck::wordsFor(const QString &check) const
     case SvnFailure::Other:
         break;
     }
-    return otherWords(said, check == kRepository && m_job.target.scheme != "svn"_L1);
-}
-
-void SvnCheck::reportFailure(const QString &check)
-{
-    const FailureWords words = wordsFor(check);
-    m_run.report(check, ProbeStatus::Failed, words.summary, words.hint);
+    if (check == kRepository && m_job.target.scheme != "svn"_L1)
+        return {Text::tr("A web server, but without Subversion at this URL: %1").arg(said),
+                Text::tr("Check host, port and path")};
+    return {Text::tr("The server responds with an error: %1").arg(said),
+            Text::tr("Check the log of the Subversion server")};
 }
 
 void SvnCheck::reportCertificate()
@@ -323,7 +302,7 @@ void SvnCheck::reportClock()
     if (!date)
         return m_run.report(kClock, ProbeStatus::Skipped,
                             Text::tr("The time of the server is unknown"));
-    const ClockIssue issue =
+    const CheckResult issue =
         clockDifference(hostAndPort(), *date, m_handshake.answeredAt, std::chrono::seconds(1));
     m_run.report(kClock, issue.status, issue.summary, issue.hint, issue.facts);
 }
@@ -346,8 +325,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         task.target = url.section(u'/', 0, 2).remove(user);
         task.checks = checksFor({});
         task.run = [refusal = target.error()](ProbeRun &run) {
-            run.report(kSvnServer, ProbeStatus::Failed, refusal.summary, refusal.hint);
-            run.skipRest(Text::tr("Not tested: the URL is missing"));
+            run.giveUp(kSvnServer, refusal, Text::tr("Not tested: the URL is missing"));
         };
         return {task};
     }

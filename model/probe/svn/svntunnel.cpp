@@ -25,7 +25,7 @@ constexpr auto kTunnelName = "das";
 svn_error_t *errorOf(const ProbeSocket &socket)
 {
     return svn_error_create(SVN_ERR_RA_SVN_IO_ERROR, nullptr,
-                            socket.summary(u"Subversion"_s).toUtf8().constData());
+                            socket.fault(u"Subversion"_s).summary.toUtf8().constData());
 }
 
 svn_boolean_t isOurs(void *, const char *name)

@@ -8,9 +8,10 @@ namespace das {
 
 namespace {
 
-tl::unexpected<SvnRefusal> refuse(QString summary, QString hint)
+tl::unexpected<ProbeFault> refuse(QString summary,
+                                  QString hint = Text::tr("Enter the URL of your repository"))
 {
-    return tl::unexpected(SvnRefusal{std::move(summary), std::move(hint)});
+    return tl::unexpected(ProbeFault{std::move(summary), std::move(hint)});
 }
 
 int defaultPort(const QString &scheme)
@@ -22,7 +23,7 @@ int defaultPort(const QString &scheme)
     return scheme == "svn"_L1 ? 3690 : 0;
 }
 
-tl::unexpected<SvnRefusal> refuseScheme(const QString &scheme)
+tl::unexpected<ProbeFault> refuseScheme(const QString &scheme)
 {
     if (scheme == "svn+ssh"_L1)
         return refuse(Text::tr("svn+ssh is not supported. The servers support http, https and svn"),
@@ -37,25 +38,21 @@ tl::unexpected<SvnRefusal> refuseScheme(const QString &scheme)
 
 } // namespace
 
-tl::expected<SvnTarget, SvnRefusal> svnTarget(const QString &url)
+ProbeResult<SvnTarget> svnTarget(const QString &url)
 {
     const QUrl parsed(url, QUrl::StrictMode);
     if (!parsed.isValid())
-        return refuse(Text::tr("The URL is not valid"),
-                      Text::tr("Enter the URL of your repository"));
+        return refuse(Text::tr("The URL is not valid"));
     const QString scheme = parsed.scheme();
     if (defaultPort(scheme) == 0)
         return refuseScheme(scheme);
     if (parsed.host().isEmpty())
-        return refuse(Text::tr("The repository URL has no host"),
-                      Text::tr("Enter the URL of your repository"));
+        return refuse(Text::tr("The repository URL has no host"));
     if (parsed.host() == "svnrepo.example.com"_L1)
-        return refuse(Text::tr("This is the example URL of the product pack"),
-                      Text::tr("Enter the URL of your repository"));
+        return refuse(Text::tr("This is the example URL of the product pack"));
     const int port = parsed.port(defaultPort(scheme));
     if (port == 0)
-        return refuse(Text::tr("The repository URL has the port 0"),
-                      Text::tr("Enter the URL of your repository"));
+        return refuse(Text::tr("The repository URL has the port 0"));
     if (!parsed.userInfo().isEmpty())
         return refuse(Text::tr("The repository URL contains a user"),
                       Text::tr("Remove it. User and password have their own fields"));

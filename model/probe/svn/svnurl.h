@@ -1,8 +1,6 @@
 #pragma once
 
-#include <QString>
-
-#include <tl/expected.hpp>
+#include "probe/probe.h"
 
 namespace das {
 
@@ -19,15 +17,9 @@ struct SvnTarget {
 /// No repository says more than this in a test; what does is not worth the memory.
 inline constexpr qint64 kMaxSvnBytes = qint64(16) * 1024 * 1024;
 
-/// Why a URL is not worth a connection.
-struct SvnRefusal {
-    QString summary;
-    QString hint;
-};
-
 /// The parts of a repository's URL; refused are those that the servers cannot use: svn+ssh, file
 /// and the URL of the stock carbon.xml (facts: subversion, repository).
-tl::expected<SvnTarget, SvnRefusal> svnTarget(const QString &url);
+ProbeResult<SvnTarget> svnTarget(const QString &url);
 
 /// The folder that the servers keep below the URL: that of the super tenant (facts: subversion,
 /// repository).
