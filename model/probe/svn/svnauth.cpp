@@ -40,26 +40,18 @@ svn_error_t *nextPassword(void **credentials, void *, void *baton, apr_hash_t *,
     return SVN_NO_ERROR;
 }
 
-struct CertificateFailure {
-    apr_uint32_t bit;
-    const char *words;
-};
-
-constexpr CertificateFailure kFailures[] = {
-    {SVN_AUTH_SSL_UNKNOWNCA, QT_TRANSLATE_NOOP("das", "this computer does not trust its issuer")},
-    {SVN_AUTH_SSL_CNMISMATCH, QT_TRANSLATE_NOOP("das", "it was issued for another host name")},
-    {SVN_AUTH_SSL_EXPIRED, QT_TRANSLATE_NOOP("das", "it has expired")},
-    {SVN_AUTH_SSL_NOTYETVALID, QT_TRANSLATE_NOOP("das", "it is not valid yet")},
-    {SVN_AUTH_SSL_OTHER, QT_TRANSLATE_NOOP("das", "it cannot be verified")},
-};
-
 QStringList failuresIn(apr_uint32_t bits)
 {
     QStringList words;
-    for (const CertificateFailure &failure : kFailures) {
-        if ((bits & failure.bit) != 0)
-            words.append(Text::tr(failure.words));
-    }
+    const auto add = [&](apr_uint32_t bit, const QString &text) {
+        if ((bits & bit) != 0)
+            words.append(text);
+    };
+    add(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
+    add(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
+    add(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
+    add(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
+    add(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
     return words;
 }
 

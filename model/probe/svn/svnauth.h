@@ -1,6 +1,6 @@
 #pragma once
 
-#include "probe/svn/svnsession.h"
+#include <QStringList>
 
 #include <svn_auth.h>
 
@@ -8,13 +8,24 @@
 
 namespace das {
 
+/// A certificate that is not trusted.
+struct SvnCertificate {
+    QString subject;
+    QString issuer;
+    QString validFrom;
+    QString validUntil;
+    QString sha256; ///< "AB:CD:..."
+    QString sha1;
+    QStringList failures; ///< what is wrong with it, in words
+};
+
 /// What the server asked for while signing in, and what came of it. libsvn holds a pointer to it.
 struct SvnSignIn {
-    QByteArray user;
+    QByteArray user; ///< empty: nobody signs in
     QByteArray password;
     bool wasAsked = false;
     bool wasRejected = false;
-    std::optional<SvnCertificate> untrusted;
+    std::optional<SvnCertificate> untrusted = {};
 };
 
 /// An auth baton that knows `signIn` and nothing else: no store of passwords, no prompt, and no

@@ -37,21 +37,16 @@ QList<ProbeCheck> checksFor(const QString &scheme)
     return checks;
 }
 
-/// What a run needs to know of the plan.
-struct SvnJob {
-    SvnTarget target;
-    SvnCredentials credentials;
-    bool inTenantFolder = true;
-};
-
 /// The checks of one run, in their order.
 class SvnCheck {
 public:
-    SvnCheck(ProbeRun &run, SvnJob job)
+    SvnCheck(ProbeRun &run, const SvnTarget &target, const DeploymentSyncPlan &plan,
+             const QString &password)
         : m_run(run),
-          m_job(std::move(job)),
-          m_session(run, m_job.target, m_job.credentials,
-                    m_job.inTenantFolder ? superTenantFolder() : QString())
+          m_target(target),
+          m_user(plan.user),
+          m_session(run, target, {plan.user.toUtf8(), password.toUtf8()},
+                    plan.appendTenantId ? superTenantFolder() : QString())
     {
     }
 
@@ -64,14 +59,14 @@ private:
     bool reportOpening();
     bool reportReading();
     void reportCertificate();
-    void reportSignIn();
     void reportRepository();
     void reportVersion();
     void reportClock();
-    QString hostAndPort() const { return hostPort(m_job.target.host, m_job.target.port); }
+    QString hostAndPort() const { return hostPort(m_target.host, m_target.port); }
 
     ProbeRun &m_run;
-    SvnJob m_job;
+    SvnTarget m_target;
+    QString m_user;
     SvnSession m_session;
     SvnHandshake m_handshake;
     SvnRepository m_repository;
@@ -92,13 +87,13 @@ void SvnCheck::run()
             return m_run.skipRest(Text::tr("Not tested: the time was up"));
     }
     reportVersion();
-    if (m_job.target.scheme == "http"_L1)
+    if (m_target.scheme == "http"_L1)
         reportClock();
 }
 
 bool SvnCheck::reportServer()
 {
-    const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_job.target, m_run);
+    const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_target, m_run);
     if (!handshake) {
         m_run.giveUp(kSvnServer, handshake.error(),
                      Text::tr("Not tested: no Subversion server responded"));
@@ -118,7 +113,7 @@ bool SvnCheck::reportOpening()
 {
     m_isOpen = m_session.open(m_handshake.address, m_handshake.http.hidesPassword);
     const SvnFailure failure = m_session.failure();
-    if (m_job.target.scheme == "https"_L1) {
+    if (m_target.scheme == "https"_L1) {
         reportCertificate();
         if (failure == SvnFailure::Certificate) {
             m_run.skipRest(Text::tr("Not tested: the server is not trusted"));
@@ -131,7 +126,9 @@ bool SvnCheck::reportOpening()
         return false;
     }
     if (m_isOpen || failure == SvnFailure::Forbidden)
-        reportSignIn();
+        m_run.report(kSvnSignIn, ProbeStatus::Passed,
+                     m_session.wasAsked() ? Text::tr("Signed in as %1").arg(m_user)
+                                          : Text::tr("The server does not require a user so far"));
     return true;
 }
 
@@ -190,7 +187,6 @@ ProbeFault accessWords(const QString &check, const QString &user, const QString 
 ProbeFault SvnCheck::wordsFor(const QString &check) const
 {
     const QString said = m_run.quoted(m_session.reason());
-    const QString user = m_job.credentials.user;
     switch (m_session.failure()) {
     case SvnFailure::TimeUp:
         return {
@@ -200,16 +196,16 @@ ProbeFault SvnCheck::wordsFor(const QString &check) const
     case SvnFailure::Stopped:
         return {Text::tr("Stopped")};
     case SvnFailure::WrongPassword:
-        return {Text::tr("Access denied for %1: wrong user or password").arg(user),
+        return {Text::tr("Access denied for %1: wrong user or password").arg(m_user),
                 Text::tr("Check user and password. Both are case-sensitive")};
     case SvnFailure::NoUser:
     case SvnFailure::Forbidden:
-        return accessWords(check, user,
+        return accessWords(check, m_user,
                            m_repository.missing.isEmpty()
                                ? QString()
-                               : m_run.quoted(m_job.target.url + u'/' + superTenantFolder()));
+                               : m_run.quoted(m_target.url + u'/' + superTenantFolder()));
     case SvnFailure::NotFound:
-        return {Text::tr("No repository at %1").arg(m_run.quoted(m_job.target.url)),
+        return {Text::tr("No repository at %1").arg(m_run.quoted(m_target.url)),
                 Text::tr("Check the path of the URL. It starts with the name of the repository")};
     case SvnFailure::Readable:
         return {Text::tr("%1 requests an unencrypted password. It was not sent").arg(hostAndPort()),
@@ -221,7 +217,7 @@ ProbeFault SvnCheck::wordsFor(const QString &check) const
     case SvnFailure::Other:
         break;
     }
-    if (check == kRepository && m_job.target.scheme != "svn"_L1)
+    if (check == kRepository && m_target.scheme != "svn"_L1)
         return {Text::tr("A web server, but without Subversion at this URL: %1").arg(said),
                 Text::tr("Check host, port and path")};
     return {Text::tr("The server responds with an error: %1").arg(said),
@@ -238,7 +234,7 @@ void SvnCheck::reportCertificate()
     if (failure != SvnFailure::Certificate)
         return m_run.report(kCertificate, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
-    const SvnCertificate &certificate = m_session.certificate();
+    const SvnCertificate certificate = m_session.certificate();
     const QJsonObject facts{{u"subject"_s, m_run.quoted(certificate.subject)},
                             {u"issuer"_s, m_run.quoted(certificate.issuer)},
                             {u"validFrom"_s, certificate.validFrom},
@@ -255,14 +251,6 @@ void SvnCheck::reportCertificate()
                  Text::tr("The nodes accept it, but this test does not. Add its issuer to the "
                           "trusted certificates of this computer to test the rest"),
                  facts);
-}
-
-void SvnCheck::reportSignIn()
-{
-    const QString user = m_job.credentials.user;
-    m_run.report(kSvnSignIn, ProbeStatus::Passed,
-                 m_session.wasAsked() ? Text::tr("Signed in as %1").arg(user)
-                                      : Text::tr("The server does not require a user so far"));
 }
 
 void SvnCheck::reportRepository()
@@ -331,8 +319,9 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
     }
     task.target = hostPort(target->host, target->port);
     task.checks = checksFor(target->scheme);
-    const SvnJob job{*target, {plan.user, password}, plan.appendTenantId};
-    task.run = [job](ProbeRun &run) { SvnCheck(run, job).run(); };
+    task.run = [place = *target, plan, password](ProbeRun &run) {
+        SvnCheck(run, place, plan, password).run();
+    };
     return {task};
 }
 

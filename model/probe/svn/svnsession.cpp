@@ -1,9 +1,6 @@
 #include "probe/svn/svnsession.h"
 
-#include "probe/svn/svnauth.h"
 #include "probe/svn/svnrelay.h"
-#include "probe/svn/svntunnel.h"
-#include "probe/watchdog.h"
 
 #include <apr_general.h>
 #include <svn_config.h>
@@ -16,7 +13,6 @@
 #include <svn_ra.h>
 
 #include <algorithm>
-#include <atomic>
 
 namespace das {
 
@@ -86,56 +82,30 @@ QString textOf(const svn_error_t *error)
 
 } // namespace
 
-struct SvnSession::Private {
-    enum class Phase : quint8 { Reading, Committing, Aborting };
+SvnSession::SvnSession(ProbeRun &run, SvnTarget target, SvnSignIn signIn, QString folder)
+    : m_run(run),
+      m_target(std::move(target)),
+      m_folder(std::move(folder)),
+      m_tunnel(run, m_target),
+      m_signIn(std::move(signIn))
+{
+    librariesPool();
+    m_pool = svn_pool_create(nullptr);
+}
 
-    Private(ProbeRun &theRun, SvnTarget theTarget, const SvnCredentials &credentials,
-            QString theFolder)
-        : run(theRun),
-          target(std::move(theTarget)),
-          folder(std::move(theFolder)),
-          tunnel(theRun, target)
-    {
-        signIn.user = credentials.user.toUtf8();
-        signIn.password = credentials.password.toUtf8();
-        librariesPool();
-        pool = svn_pool_create(nullptr);
-    }
-    ~Private() { svn_pool_destroy(pool); }
-    Q_DISABLE_COPY_MOVE(Private)
-
-    bool isTimeUp() const;
-    bool keep(svn_error_t *error);
-    apr_hash_t *configuration();
-    svn_ra_callbacks2_t *callbacks();
-    bool climb(SvnRepository &repository);
-    svn_error_t *changeSomething(const svn_delta_editor_t &editor, void *edit,
-                                 const SvnRepository &repository);
-
-    ProbeRun &run;
-    SvnTarget target;
-    QString folder;
-    bool hidesPassword = false;
-    SvnTunnel tunnel;
-    SvnSignIn signIn;
-    std::atomic<Phase> phase = Phase::Reading;
-    apr_pool_t *pool = nullptr; ///< of the session; its end closes the connections
-    svn_ra_session_t *session = nullptr;
-    SvnFailure failure = SvnFailure::None;
-    QString reason;
-    SvnCertificate certificate;
-    std::unique_ptr<Relay> relay;
-    std::optional<Watchdog> watchdog; ///< last: its thread looks at what stands above
-};
+SvnSession::~SvnSession()
+{
+    svn_pool_destroy(m_pool);
+}
 
 /// Whether libsvn is to give up.
-bool SvnSession::Private::isTimeUp() const
+bool SvnSession::isTimeUp() const
 {
-    switch (phase) {
+    switch (m_phase) {
     case Phase::Reading:
-        return run.remainingMs() == 0;
+        return m_run.remainingMs() == 0;
     case Phase::Committing:
-        return run.remainingMs() <= std::min<qint64>(kAbortMs, run.budget().count() / 4);
+        return m_run.remainingMs() <= std::min<qint64>(kAbortMs, m_run.budget().count() / 4);
     case Phase::Aborting:
         break;
     }
@@ -143,35 +113,34 @@ bool SvnSession::Private::isTimeUp() const
 }
 
 /// Whether all is well; if not, keeps why. Takes the error.
-bool SvnSession::Private::keep(svn_error_t *error)
+bool SvnSession::keep(svn_error_t *error)
 {
     if (error == nullptr)
         return true;
-    reason = textOf(error);
-    if (run.isCancelled())
-        failure = SvnFailure::Stopped;
-    else if (isTimeUp() || run.remainingMs() == 0)
-        failure = SvnFailure::TimeUp;
-    else if (signIn.untrusted)
-        failure = SvnFailure::Certificate;
-    else if (signIn.wasRejected)
-        failure = SvnFailure::WrongPassword;
-    else if (signIn.wasAsked && signIn.user.isEmpty())
-        failure = SvnFailure::NoUser;
+    m_reason = textOf(error);
+    if (m_run.isCancelled())
+        m_failure = SvnFailure::Stopped;
+    else if (isTimeUp() || m_run.remainingMs() == 0)
+        m_failure = SvnFailure::TimeUp;
+    else if (m_signIn.untrusted)
+        m_failure = SvnFailure::Certificate;
+    else if (m_signIn.wasRejected)
+        m_failure = SvnFailure::WrongPassword;
+    else if (m_signIn.wasAsked && m_signIn.user.isEmpty())
+        m_failure = SvnFailure::NoUser;
     else
-        failure = failureOf(error);
-    certificate = signIn.untrusted.value_or(SvnCertificate());
+        m_failure = failureOf(error);
     svn_error_clear(error);
     return false;
 }
 
 /// Two files of options that nobody wrote: libsvn's own defaults and what is set here.
-apr_hash_t *SvnSession::Private::configuration()
+apr_hash_t *SvnSession::configuration(bool hidesPassword)
 {
-    apr_hash_t *files = apr_hash_make(pool);
+    apr_hash_t *files = apr_hash_make(m_pool);
     for (const char *name : {SVN_CONFIG_CATEGORY_CONFIG, SVN_CONFIG_CATEGORY_SERVERS}) {
         svn_config_t *file = nullptr;
-        svn_error_clear(svn_config_create2(&file, FALSE, FALSE, pool));
+        svn_error_clear(svn_config_create2(&file, FALSE, FALSE, m_pool));
         svn_hash_sets(files, name, file);
     }
     auto *servers = static_cast<svn_config_t *>(svn_hash_gets(files, SVN_CONFIG_CATEGORY_SERVERS));
@@ -182,50 +151,50 @@ apr_hash_t *SvnSession::Private::configuration()
     set(SVN_CONFIG_OPTION_STORE_AUTH_CREDS, "no");
     set(SVN_CONFIG_OPTION_STORE_PASSWORDS, "no");
     set(SVN_CONFIG_OPTION_HTTP_TIMEOUT,
-        QByteArray::number(qint64(run.budget().count() / 1000 + 1)));
-    if (relay) {
+        QByteArray::number(qint64(m_run.budget().count() / 1000 + 1)));
+    if (m_relay) {
         set(SVN_CONFIG_OPTION_HTTP_PROXY_HOST, "127.0.0.1");
-        set(SVN_CONFIG_OPTION_HTTP_PROXY_PORT, QByteArray::number(relay->port()));
+        set(SVN_CONFIG_OPTION_HTTP_PROXY_PORT, QByteArray::number(m_relay->port()));
     }
     return files;
 }
 
-svn_ra_callbacks2_t *SvnSession::Private::callbacks()
+svn_ra_callbacks2_t *SvnSession::callbacks()
 {
     svn_ra_callbacks2_t *callbacks = nullptr;
-    svn_error_clear(svn_ra_create_callbacks(&callbacks, pool));
-    callbacks->auth_baton = openSvnAuth(signIn, pool);
+    svn_error_clear(svn_ra_create_callbacks(&callbacks, m_pool));
+    callbacks->auth_baton = openSvnAuth(m_signIn, m_pool);
     callbacks->cancel_func = [](void *baton) -> svn_error_t * {
-        return static_cast<Private *>(baton)->isTimeUp()
+        return static_cast<SvnSession *>(baton)->isTimeUp()
                    ? svn_error_create(SVN_ERR_CANCELLED, nullptr, nullptr)
                    : SVN_NO_ERROR;
     };
-    if (target.scheme == "svn"_L1)
-        tunnel.install(*callbacks);
+    if (m_target.scheme == "svn"_L1)
+        m_tunnel.install(*callbacks);
     return callbacks;
 }
 
 /// Goes up to the first folder that is there; what is missing on the way is noted.
-bool SvnSession::Private::climb(SvnRepository &repository)
+bool SvnSession::climb(SvnRepository &repository)
 {
     const auto revision = svn_revnum_t(repository.revision);
     while (true) {
         svn_node_kind_t kind = svn_node_none;
         const char *url = nullptr;
         const char *root = nullptr;
-        if (!keep(svn_ra_check_path(session, "", revision, &kind, pool)) ||
-            !keep(svn_ra_get_session_url(session, &url, pool)) ||
-            !keep(svn_ra_get_repos_root2(session, &root, pool)))
+        if (!keep(svn_ra_check_path(m_session, "", revision, &kind, m_pool)) ||
+            !keep(svn_ra_get_session_url(m_session, &url, m_pool)) ||
+            !keep(svn_ra_get_repos_root2(m_session, &root, m_pool)))
             return false;
         if (kind == svn_node_dir)
             return true;
         if (kind != svn_node_none || qstrcmp(url, root) == 0) {
-            failure = SvnFailure::NotFound;
+            m_failure = SvnFailure::NotFound;
             return false;
         }
         repository.missing.prepend(
-            QString::fromUtf8(svn_path_uri_decode(svn_uri_basename(url, pool), pool)));
-        if (!keep(svn_ra_reparent(session, svn_uri_dirname(url, pool), pool)))
+            QString::fromUtf8(svn_path_uri_decode(svn_uri_basename(url, m_pool), m_pool)));
+        if (!keep(svn_ra_reparent(m_session, svn_uri_dirname(url, m_pool), m_pool)))
             return false;
     }
 }
@@ -234,62 +203,53 @@ bool SvnSession::Private::climb(SvnRepository &repository)
 /// only a property asks whether the user may write there: a transaction may be opened by everybody
 /// who may write anywhere. The products' client speaks the older protocol, in which making a folder
 /// over HTTP is a change of the one that it is made in.
-svn_error_t *SvnSession::Private::changeSomething(const svn_delta_editor_t &editor, void *edit,
-                                                  const SvnRepository &repository)
+svn_error_t *SvnSession::changeSomething(const svn_delta_editor_t &editor, void *edit,
+                                         const SvnRepository &repository)
 {
-    const svn_string_t *value = svn_string_create("das-setup", pool);
+    const svn_string_t *value = svn_string_create("das-setup", m_pool);
     QList<void *> folders{nullptr};
-    SVN_ERR(editor.open_root(edit, svn_revnum_t(repository.revision), pool, &folders.last()));
-    if (target.scheme != "svn"_L1 || repository.missing.isEmpty())
-        SVN_ERR(editor.change_dir_prop(folders.last(), "das-setup:test", value, pool));
+    SVN_ERR(editor.open_root(edit, svn_revnum_t(repository.revision), m_pool, &folders.last()));
+    if (m_target.scheme != "svn"_L1 || repository.missing.isEmpty())
+        SVN_ERR(editor.change_dir_prop(folders.last(), "das-setup:test", value, m_pool));
     QByteArray path;
     for (const QString &name : repository.missing) {
         path += (path.isEmpty() ? "" : "/") + name.toUtf8();
         void *made = nullptr;
         SVN_ERR(editor.add_directory(path.constData(), folders.last(), nullptr, SVN_INVALID_REVNUM,
-                                     pool, &made));
+                                     m_pool, &made));
         folders.append(made);
     }
     if (!repository.missing.isEmpty())
-        SVN_ERR(editor.change_dir_prop(folders.last(), "das-setup:test", value, pool));
+        SVN_ERR(editor.change_dir_prop(folders.last(), "das-setup:test", value, m_pool));
     while (!folders.isEmpty())
-        SVN_ERR(editor.close_directory(folders.takeLast(), pool));
+        SVN_ERR(editor.close_directory(folders.takeLast(), m_pool));
     return SVN_NO_ERROR;
 }
 
-SvnSession::SvnSession(ProbeRun &run, SvnTarget target, SvnCredentials credentials, QString folder)
-    : d(std::make_unique<Private>(run, std::move(target), credentials, std::move(folder)))
-{
-}
-
-SvnSession::~SvnSession() = default;
-
 bool SvnSession::open(const QString &address, bool hidesPassword)
 {
-    d->hidesPassword = hidesPassword;
-    const bool isHttp = d->target.scheme != "svn"_L1;
+    const bool isHttp = m_target.scheme != "svn"_L1;
     if (isHttp) {
-        d->relay = svnRelay(address, d->target.port);
-        d->watchdog.emplace(d->run, [session = d.get()] {
-            const bool mayAbort = session->phase != Private::Phase::Reading;
-            session->relay->close(std::chrono::milliseconds(mayAbort ? kAbortMs : 0));
+        m_relay = svnRelay(address, m_target.port);
+        m_watchdog.emplace(m_run, [this] {
+            const bool mayAbort = m_phase != Phase::Reading;
+            m_relay->close(std::chrono::milliseconds(mayAbort ? kAbortMs : 0));
         });
     }
-    const QString below = d->folder.isEmpty() ? QString() : u'/' + d->folder;
-    const QByteArray url = ((isHttp ? d->target.url : d->tunnel.url()) + below).toUtf8();
+    const QString below = m_folder.isEmpty() ? QString() : u'/' + m_folder;
+    const QByteArray url = ((isHttp ? m_target.url : m_tunnel.url()) + below).toUtf8();
     const char *canonical = nullptr;
     const char *corrected = nullptr;
-    if (!d->keep(
-            svn_uri_canonicalize_safe(&canonical, nullptr, url.constData(), d->pool, d->pool)) ||
-        !d->keep(svn_ra_open5(&d->session, &corrected, nullptr, canonical, nullptr, d->callbacks(),
-                              d.get(), d->configuration(), d->pool)))
+    if (!keep(svn_uri_canonicalize_safe(&canonical, nullptr, url.constData(), m_pool, m_pool)) ||
+        !keep(svn_ra_open5(&m_session, &corrected, nullptr, canonical, nullptr, callbacks(), this,
+                           configuration(hidesPassword), m_pool)))
         return false;
     if (corrected == nullptr)
         return true;
-    d->failure = SvnFailure::Moved;
-    d->reason = QString::fromUtf8(corrected);
-    if (d->reason.endsWith(below))
-        d->reason.chop(below.size());
+    m_failure = SvnFailure::Moved;
+    m_reason = QString::fromUtf8(corrected);
+    if (m_reason.endsWith(below))
+        m_reason.chop(below.size());
     return false;
 }
 
@@ -298,23 +258,23 @@ bool SvnSession::look(SvnRepository &repository)
     const char *root = nullptr;
     const char *uuid = nullptr;
     svn_revnum_t revision = SVN_INVALID_REVNUM;
-    if (!d->keep(svn_ra_get_repos_root2(d->session, &root, d->pool)) ||
-        !d->keep(svn_ra_get_uuid2(d->session, &uuid, d->pool)) ||
-        !d->keep(svn_ra_get_latest_revnum(d->session, &revision, d->pool)))
+    if (!keep(svn_ra_get_repos_root2(m_session, &root, m_pool)) ||
+        !keep(svn_ra_get_uuid2(m_session, &uuid, m_pool)) ||
+        !keep(svn_ra_get_latest_revnum(m_session, &revision, m_pool)))
         return false;
     repository.root = QString::fromUtf8(root);
-    if (d->target.scheme == "svn"_L1)
-        repository.root.replace(0, repository.root.indexOf(u':'), d->target.scheme);
+    if (m_target.scheme == "svn"_L1)
+        repository.root.replace(0, repository.root.indexOf(u':'), m_target.scheme);
     repository.uuid = QString::fromUtf8(uuid);
     repository.revision = revision;
-    return d->climb(repository);
+    return climb(repository);
 }
 
 bool SvnSession::read(SvnRepository &repository)
 {
     apr_hash_t *entries = nullptr;
-    if (!d->keep(svn_ra_get_dir2(d->session, &entries, nullptr, nullptr, "",
-                                 svn_revnum_t(repository.revision), SVN_DIRENT_KIND, d->pool)))
+    if (!keep(svn_ra_get_dir2(m_session, &entries, nullptr, nullptr, "",
+                              svn_revnum_t(repository.revision), SVN_DIRENT_KIND, m_pool)))
         return false;
     repository.isFilled = repository.missing.isEmpty() && apr_hash_count(entries) > 0;
     return true;
@@ -324,27 +284,26 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
 {
     const svn_delta_editor_t *editor = nullptr;
     void *edit = nullptr;
-    apr_hash_t *properties = apr_hash_make(d->pool);
+    apr_hash_t *properties = apr_hash_make(m_pool);
     svn_hash_sets(properties, SVN_PROP_REVISION_LOG,
-                  svn_string_create("das-setup: connection test, never committed", d->pool));
+                  svn_string_create("das-setup: connection test, never committed", m_pool));
     const auto committed = [](const svn_commit_info_t *, void *, apr_pool_t *) -> svn_error_t * {
         return SVN_NO_ERROR;
     };
-    d->phase = Private::Phase::Committing;
-    bool isAllowed =
-        d->keep(svn_ra_get_commit_editor3(d->session, &editor, &edit, properties, committed,
-                                          nullptr, nullptr, FALSE, d->pool)) &&
-        d->keep(d->changeSomething(*editor, edit, repository));
-    d->phase = Private::Phase::Aborting;
+    m_phase = Phase::Committing;
+    bool isAllowed = keep(svn_ra_get_commit_editor3(m_session, &editor, &edit, properties,
+                                                    committed, nullptr, nullptr, FALSE, m_pool)) &&
+                     keep(changeSomething(*editor, edit, repository));
+    m_phase = Phase::Aborting;
     if (editor != nullptr) {
-        svn_error_t *const error = editor->abort_edit(edit, d->pool);
+        svn_error_t *const error = editor->abort_edit(edit, m_pool);
         // svnserve answers the edit as a whole, and only now.
         if (isAllowed)
-            isAllowed = d->keep(error);
+            isAllowed = keep(error);
         else
             svn_error_clear(error);
     }
-    d->phase = Private::Phase::Reading;
+    m_phase = Phase::Reading;
     return isAllowed;
 }
 
@@ -360,32 +319,12 @@ QString SvnSession::oldestVersion()
                                    {SVN_RA_CAPABILITY_MERGEINFO, u"1.5"_s}};
     for (const Mark &mark : marks) {
         svn_boolean_t has = FALSE;
-        if (!d->keep(svn_ra_has_capability(d->session, &has, mark.capability, d->pool)))
+        if (!keep(svn_ra_has_capability(m_session, &has, mark.capability, m_pool)))
             return {};
         if (has != FALSE)
             return mark.version;
     }
     return u"1.0"_s;
-}
-
-bool SvnSession::wasAsked() const
-{
-    return d->signIn.wasAsked;
-}
-
-SvnFailure SvnSession::failure() const
-{
-    return d->failure;
-}
-
-QString SvnSession::reason() const
-{
-    return d->reason;
-}
-
-const SvnCertificate &SvnSession::certificate() const
-{
-    return d->certificate;
 }
 
 } // namespace das

@@ -1,8 +1,11 @@
 #pragma once
 
-#include "probe/probe.h"
-#include "probe/svn/svnurl.h"
+#include "probe/relay.h"
+#include "probe/svn/svnauth.h"
+#include "probe/svn/svntunnel.h"
+#include "probe/watchdog.h"
 
+#include <atomic>
 #include <memory>
 
 namespace das {
@@ -22,24 +25,6 @@ enum class SvnFailure : quint8 {
     Other,
 };
 
-/// A certificate that is not trusted.
-struct SvnCertificate {
-    QString subject;
-    QString issuer;
-    QString validFrom;
-    QString validUntil;
-    QString sha256; ///< "AB:CD:..."
-    QString sha1;
-    QStringList failures; ///< what is wrong with it, in words
-
-    bool operator==(const SvnCertificate &) const = default;
-};
-
-struct SvnCredentials {
-    QString user; ///< empty: nobody signs in
-    QString password;
-};
-
 /// What a repository says of itself.
 struct SvnRepository {
     QString root;
@@ -54,7 +39,7 @@ struct SvnRepository {
 class SvnSession {
 public:
     /// `folder`: below the URL, where the nodes check out; it need not be there yet.
-    SvnSession(ProbeRun &run, SvnTarget target, SvnCredentials credentials, QString folder);
+    SvnSession(ProbeRun &run, SvnTarget target, SvnSignIn signIn, QString folder);
     ~SvnSession();
     Q_DISABLE_COPY_MOVE(SvnSession)
 
@@ -73,15 +58,35 @@ public:
     QString oldestVersion();
 
     /// Whether the server asked for a user and password.
-    bool wasAsked() const;
-    SvnFailure failure() const;
+    bool wasAsked() const { return m_signIn.wasAsked; }
+    SvnFailure failure() const { return m_failure; }
     /// What libsvn says about the failure.
-    QString reason() const;
-    const SvnCertificate &certificate() const;
+    QString reason() const { return m_reason; }
+    SvnCertificate certificate() const { return m_signIn.untrusted.value_or(SvnCertificate()); }
 
 private:
-    struct Private;
-    std::unique_ptr<Private> d;
+    enum class Phase : quint8 { Reading, Committing, Aborting };
+
+    bool isTimeUp() const;
+    bool keep(svn_error_t *error);
+    apr_hash_t *configuration(bool hidesPassword);
+    svn_ra_callbacks2_t *callbacks();
+    bool climb(SvnRepository &repository);
+    svn_error_t *changeSomething(const svn_delta_editor_t &editor, void *edit,
+                                 const SvnRepository &repository);
+
+    ProbeRun &m_run;
+    SvnTarget m_target;
+    QString m_folder;
+    SvnTunnel m_tunnel;
+    SvnSignIn m_signIn;
+    std::atomic<Phase> m_phase = Phase::Reading;
+    apr_pool_t *m_pool = nullptr; ///< of the session; its end closes the connections
+    svn_ra_session_t *m_session = nullptr;
+    SvnFailure m_failure = SvnFailure::None;
+    QString m_reason;
+    std::unique_ptr<Relay> m_relay;
+    std::optional<Watchdog> m_watchdog; ///< last: its thread looks at what stands above
 };
 
 } // namespace das
