@@ -61,7 +61,6 @@ add_library(das_services STATIC
     postgresql/postgresrelay.cpp
     postgresql/postgresserver.cpp
     postgresql/postgressignin.cpp
-    postgresql/postgrestables.cpp
     sql/sqlclient.cpp
     sqlserver/sqlserverprobe.cpp
     svn/svnauth.cpp

@@ -7,13 +7,8 @@
 
 namespace das {
 
-/// A database, and what makes its tables.
-struct DatabaseTables {
-    DatabasePlace place;
-    QList<TableSource> sources;
-};
-/// The statements that make tables; `isStrict`: for StrictModeWorkaround.
-using TableStatements = std::function<Result<QStringList>(TableSource source, bool isStrict)>;
+/// The statements that make the tables of one database; `isStrict`: for StrictModeWorkaround.
+using TableStatements = std::function<Result<QStringList>(bool isStrict)>;
 
 /// What can be done on a server of one kind, on which all of the input's plan lies.
 struct DatabaseClient {
@@ -24,7 +19,7 @@ struct DatabaseClient {
     Result<> (*create)(ProbeRun &run, const ProbeInput &input, QStringList &created) = nullptr;
     /// Makes the tables where the database has none, all or none of them; true where it did. The
     /// same nullptr.
-    Result<bool> (*fill)(ProbeRun &run, const ProbeInput &input, const DatabaseTables &database,
+    Result<bool> (*fill)(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
                          const TableStatements &statements) = nullptr;
 };
 

@@ -24,6 +24,12 @@ QList<ProbeInput> inputsByServer(const ProbeInput &input, HostsAsked asked)
     return inputs;
 }
 
+const ProductProfile &profileOf(const ProbeInput &input)
+{
+    static const ProductProfile nobodys;
+    return input.profile == nullptr ? nobodys : *input.profile;
+}
+
 QString passwordOf(const ProbeInput &input)
 {
     return input.secrets.value(kDatabasePasswordName);

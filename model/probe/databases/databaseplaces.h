@@ -11,6 +11,8 @@ enum class HostsAsked : quint8 { All, First };
 /// What is asked of each server, as if the plan had no other.
 QList<ProbeInput> inputsByServer(const ProbeInput &input, HostsAsked asked);
 
+/// Of a product that nobody knows, an empty one.
+const ProductProfile &profileOf(const ProbeInput &input);
 /// The password of the account of such an input.
 QString passwordOf(const ProbeInput &input);
 /// All passwords, to be masked in messages.

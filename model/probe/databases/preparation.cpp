@@ -4,13 +4,21 @@
 #include "probe/databases/databaseclient.h"
 #include "support/text.h"
 
-#include <algorithm>
-
 namespace das {
 
 using namespace std::chrono_literals;
 
 namespace {
+
+/// One that reports nothing.
+ProbeRun quietRun(const ProbeInput &input, std::chrono::milliseconds budget,
+                  const CancelCheck &isCancelled)
+{
+    ProbeTask task;
+    task.hosts = hostsOfPlan(input.plan);
+    task.secrets = passwordsOf(input);
+    return {task, budget, {}, isCancelled};
+}
 
 /// Creates those of one server.
 Result<> createOnServer(const ProbeInput &input, std::chrono::milliseconds budget,
@@ -19,59 +27,56 @@ Result<> createOnServer(const ProbeInput &input, std::chrono::milliseconds budge
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
         return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
-    ProbeTask task;
-    task.hosts = hostsOfPlan(input.plan);
-    task.secrets = passwordsOf(input);
-    ProbeRun run(
-        task, budget, [](const ProbeReport &) {}, isCancelled);
+    ProbeRun run = quietRun(input, budget, isCancelled);
     return clientOf(*server.type).create(run, input, created);
 }
 
 /// For some sixty statements on a server whose disk has other work to do.
 constexpr std::chrono::milliseconds kScriptBudget = 2min;
 
-/// The databases that scripts fill, each once.
-QList<DatabaseTables> databasesWithScripts(const ProbeInput &input)
+/// What makes the tables of all purposes that share a database, each script once.
+Result<QStringList> statementsFor(const ProbeInput &input, const TableScripts &scripts,
+                                  const QList<TableSource> &sources, bool isStrict)
 {
-    QList<DatabaseTables> databases;
-    for (const DatabasePlace &place : databasePlaces(input)) {
-        if (!tableMaker(place.tables).isEmpty())
-            continue;
-        const auto known =
-            std::ranges::find_if(databases, [&place](const DatabaseTables &database) {
-                return database.place.database == place.database;
-            });
-        if (known == databases.end())
-            databases.append({place, {place.tables}});
-        else if (!known->sources.contains(place.tables))
-            known->sources.append(place.tables);
+    QStringList statements;
+    for (const TableSource source : sources) {
+        const QString script =
+            tableScript(*input.plan.connection().type, *input.profile, source, isStrict);
+        if (!scripts.contains(script))
+            return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
+                                 "Choose the original pack, as downloaded")
+                            .arg(script));
+        const Result<QStringList> part = statementsOf(*input.profile, script, scripts[script]);
+        if (!part)
+            return tl::unexpected(part.error());
+        statements += *part;
     }
-    return databases;
+    return statements;
 }
 
 Result<> fillOnServer(const ProbeInput &input, const TableScripts &scripts,
                       const CancelCheck &isCancelled, QStringList &filled)
 {
-    const DatabaseType &type = *input.plan.connection().type;
-    const auto statements = [&](TableSource source, bool isStrict) -> Result<QStringList> {
-        const QString script = tableScript(type, *input.profile, source, isStrict);
-        if (!scripts.contains(script))
-            return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
-                                 "Choose the original pack, as downloaded")
-                            .arg(script));
-        return statementsOf(*input.profile, script, scripts[script]);
-    };
-    ProbeTask task;
-    task.hosts = hostsOfPlan(input.plan);
-    task.secrets = passwordsOf(input);
-    for (const DatabaseTables &database : databasesWithScripts(input)) {
-        ProbeRun run(
-            task, kScriptBudget, [](const ProbeReport &) {}, isCancelled);
-        const Result<bool> isFilled = clientOf(type).fill(run, input, database, statements);
+    QList<DatabasePlace> places; // the first of each database that scripts fill
+    QHash<QString, QList<TableSource>> sources;
+    for (const DatabasePlace &place : databasePlaces(input)) {
+        if (!tableMaker(place.tables).isEmpty())
+            continue;
+        if (!sources.contains(place.database))
+            places.append(place);
+        if (!sources[place.database].contains(place.tables))
+            sources[place.database].append(place.tables);
+    }
+    const DatabaseClient client = clientOf(*input.plan.connection().type);
+    for (const DatabasePlace &place : std::as_const(places)) {
+        ProbeRun run = quietRun(input, kScriptBudget, isCancelled);
+        const Result<bool> isFilled = client.fill(run, input, place, [&](bool isStrict) {
+            return statementsFor(input, scripts, sources.value(place.database), isStrict);
+        });
         if (!isFilled)
-            return fail(database.place.database + u": "_s + isFilled.error().text());
+            return fail(place.database + u": "_s + isFilled.error().text());
         if (*isFilled)
-            filled.append(database.place.database);
+            filled.append(place.database);
     }
     return {};
 }

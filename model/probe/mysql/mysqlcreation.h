@@ -9,7 +9,7 @@ namespace das {
 Result<> createOnMySql(ProbeRun &run, const ProbeInput &input, QStringList &created);
 
 /// DatabaseClient::fill
-Result<bool> fillOnMySql(ProbeRun &run, const ProbeInput &input, const DatabaseTables &database,
+Result<bool> fillOnMySql(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
                          const TableStatements &statements);
 
 } // namespace das

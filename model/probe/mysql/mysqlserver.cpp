@@ -92,16 +92,6 @@ bool MySqlServer::takesLongKeys() const
            (!variables.contains(u"innodb_large_prefix"_s) || isOn(u"innodb_large_prefix"_s));
 }
 
-QStringList missingDatabases(const ProbeInput &input, const MySqlServer &server)
-{
-    QStringList missing;
-    for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        if (server.schemaNamed(database.name).isEmpty())
-            missing.append(database.name);
-    }
-    return missing;
-}
-
 CheckResult databasesVerdict(const ProbeInput &input, const MySqlServer &server)
 {
     const QList<PlannedDatabase> planned = plannedDatabases(input.plan);
@@ -134,10 +124,9 @@ CheckResult rightsVerdict(const ProbeInput &input, const MySqlServer &server)
         if (missing.isEmpty())
             continue;
         databases.append(database.name);
-        for (const QString &right : missing)
-            if (!lacking.contains(right))
-                lacking.append(right);
+        lacking += missing;
     }
+    lacking.removeDuplicates();
     QJsonObject facts{{u"account"_s, server.account},
                       {u"missing"_s, QJsonArray::fromStringList(lacking)},
                       {u"databases"_s, QJsonArray::fromStringList(databases)}};

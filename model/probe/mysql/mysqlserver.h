@@ -54,7 +54,4 @@ CheckResult connectionsVerdict(const ProbeInput &input, const MySqlServer &serve
 /// The driver of the plan works with this server (facts: databases, drivers).
 CheckResult driverVerdict(const ProbeInput &input, const MySqlServer &server);
 
-/// The databases of the plan that the server does not have, or does not show to this user.
-QStringList missingDatabases(const ProbeInput &input, const MySqlServer &server);
-
 } // namespace das

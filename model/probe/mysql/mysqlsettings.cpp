@@ -1,5 +1,6 @@
 #include "probe/mysql/mysqlserver.h"
 
+#include "probe/databases/databaseplaces.h"
 #include "support/text.h"
 #include "validate/ruletools.h"
 
@@ -33,12 +34,6 @@ CheckResult verdictOf(const QList<CheckResult> &notes, const QString &allIsWell,
     verdict.summary = summaries.join(u"; "_s);
     verdict.hint = hints.join(u". "_s);
     return verdict;
-}
-
-const ProductProfile &profileOf(const ProbeInput &input)
-{
-    static const ProductProfile nobodys;
-    return input.profile == nullptr ? nobodys : *input.profile;
 }
 
 bool hasTable(const MySqlServer &server, const PlannedDatabase &database, const QStringList &anyOf)

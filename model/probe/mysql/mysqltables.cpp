@@ -30,17 +30,17 @@ bool takeBack(MySqlSession &session, const QStringList &statements)
 
 } // namespace
 
-Result<bool> fillOnMySql(ProbeRun &run, const ProbeInput &input, const DatabaseTables &database,
+Result<bool> fillOnMySql(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
                          const TableStatements &statements)
 {
     ProbeInput own = input;
-    own.plan.connection().user = database.place.user;
-    own.secrets.insert(kDatabasePasswordName, database.place.password);
+    own.plan.connection().user = place.user;
+    own.secrets.insert(kDatabasePasswordName, place.password);
     const auto handshake = readMySqlGreeting(run, own.plan.connection());
     if (!handshake)
         return failAs(handshake.error());
     MySqlSession session(run);
-    const QString name = quotedIdentifier(*own.plan.connection().type, database.place.database);
+    const QString name = quotedIdentifier(*own.plan.connection().type, place.database);
     if (!session.open(accountOf(own, *handshake)) || !session.query(u"USE "_s + name))
         return failAs(faultOf(session, own, run));
     // Two of us at once would each take the other's tables for its own.
@@ -62,18 +62,14 @@ Result<bool> fillOnMySql(ProbeRun &run, const ProbeInput &input, const DatabaseT
     const MySqlVersion &version = handshake->greeting.version;
     const bool takesNewScript =
         refusesZeroDates && (version.isMariaDb || version.isMySqlFrom(5, 6));
-    QStringList script;
-    for (const TableSource source : database.sources) {
-        const Result<QStringList> part = statements(source, takesNewScript);
-        if (!part)
-            return tl::unexpected(part.error());
-        script += *part;
-    }
-    for (const QString &statement : std::as_const(script)) {
+    const Result<QStringList> script = statements(takesNewScript);
+    if (!script)
+        return tl::unexpected(script.error());
+    for (const QString &statement : *script) {
         if (session.query(statement))
             continue;
         Error error = failAs(faultOf(session, own, run)).value();
-        if (!takeBack(session, script))
+        if (!takeBack(session, *script))
             error.message +=
                 u". "_s +
                 Text::tr("It may contain only some of its tables. Drop it to create it again");

@@ -9,7 +9,7 @@ namespace das {
 Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &created);
 
 /// DatabaseClient::fill
-Result<bool> fillOnPostgres(ProbeRun &run, const ProbeInput &input, const DatabaseTables &database,
+Result<bool> fillOnPostgres(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
                             const TableStatements &statements);
 
 } // namespace das

@@ -21,21 +21,6 @@ QString quotedName(const QString &name)
     return quotedIdentifier(type, name);
 }
 
-/// Several faults of places in one answer: the first in words, the others by name.
-CheckResult faultsVerdict(const QList<std::pair<QString, ProbeFault>> &faults,
-                          const QJsonObject &facts)
-{
-    QStringList others;
-    for (const auto &[database, fault] : faults.mid(1)) {
-        if (!others.contains(database) && database != faults.first().first)
-            others.append(database);
-    }
-    ProbeFault first = faults.first().second;
-    if (!others.isEmpty())
-        first.summary += u"; "_s + Text::tr("similar problems with %1").arg(listed(others));
-    return {ProbeStatus::Failed, first.summary, first.hint, facts};
-}
-
 /// What keeps the account of a purpose from its tables; an empty summary where nothing does.
 ProbeFault faultOf(const PostgresPlace &place)
 {
@@ -101,7 +86,7 @@ CheckResult rightsVerdict(const PostgresServer &server)
 {
     if (server.databases.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
-    QList<std::pair<QString, ProbeFault>> faults;
+    ProbeFault first; // in words, the others by name
     QStringList databases;
     for (const PostgresPlace &place : server.places) {
         if (!server.databases.contains(place.database))
@@ -109,13 +94,17 @@ CheckResult rightsVerdict(const PostgresServer &server)
         const ProbeFault fault = faultOf(place);
         if (fault.summary.isEmpty())
             continue;
-        faults.append({place.database, fault});
+        if (databases.isEmpty())
+            first = fault;
         if (!databases.contains(place.database))
             databases.append(place.database);
     }
     const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(databases)}};
-    if (!faults.isEmpty())
-        return faultsVerdict(faults, facts);
+    if (databases.size() > 1)
+        first.summary +=
+            u"; "_s + Text::tr("similar problems with %1").arg(listed(databases.mid(1)));
+    if (!databases.isEmpty())
+        return {ProbeStatus::Failed, first.summary, first.hint, facts};
     return {ProbeStatus::Passed,
             Text::tr("%1 has all privileges on every database").arg(listed(server.accounts.keys())),
             {},
@@ -153,9 +142,8 @@ CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &serve
     QStringList scripts;
     for (const PostgresPlace &place : server.places) {
         const bool isThere = place.found && place.found->tables > 0;
-        const QString script = tableScript(
-            *input.plan.connection().type,
-            input.profile == nullptr ? ProductProfile() : *input.profile, place.tables, false);
+        const QString script =
+            tableScript(*input.plan.connection().type, profileOf(input), place.tables, false);
         tables.insert(place.database, isThere            ? u"there"_s
                                       : script.isEmpty() ? u"server"_s
                                                          : script);
