@@ -8,21 +8,6 @@ namespace das {
 
 namespace {
 
-int badness(ProbeStatus status)
-{
-    switch (status) {
-    case ProbeStatus::Skipped:
-        return 0;
-    case ProbeStatus::Passed:
-        return 1;
-    case ProbeStatus::Warned:
-        return 2;
-    case ProbeStatus::Failed:
-        break;
-    }
-    return 3;
-}
-
 Mark markOf(ProbeStatus status)
 {
     switch (status) {
@@ -47,24 +32,20 @@ QString hostOf(const QString &target)
     return host.isEmpty() ? target : host;
 }
 
-/// Reports of one target, which stand or fall together.
-struct Target {
-    QString probe;
-    QString target;
-    QList<ProbeReport> reports;
-};
+/// Reports of one target of one probe, which stand or fall together; never empty.
+using Target = QList<ProbeReport>;
 
 QList<Target> targetsOf(const QList<ProbeReport> &reports)
 {
     QList<Target> targets;
     for (const ProbeReport &report : reports) {
         const auto found = std::ranges::find_if(targets, [&report](const Target &target) {
-            return target.probe == report.probe && target.target == report.target;
+            return target.first().probe == report.probe && target.first().target == report.target;
         });
         if (found != targets.end())
-            found->reports.append(report);
+            found->append(report);
         else
-            targets.append({report.probe, report.target, {report}});
+            targets.append(Target{report});
     }
     return targets;
 }
@@ -109,12 +90,12 @@ void fold(ElementState &element, const ProbeReport &worst)
 void foldQuorum(TopologyState &state, const QList<Target> &members)
 {
     const auto isDown = [](const Target &member) {
-        return worstStatus(member.reports) == ProbeStatus::Failed;
+        return worstStatus(member) == ProbeStatus::Failed;
     };
     const auto down = std::ranges::count_if(members, isDown);
     ElementState &hbase = state.elements[kHBaseBox];
     for (const Target &member : members) {
-        ProbeReport worst = *worstReport(member.reports);
+        ProbeReport worst = *worstReport(member);
         // That its quorum answers does not prove HBase.
         if (worst.status == ProbeStatus::Passed || worst.status == ProbeStatus::Skipped)
             continue;
@@ -122,10 +103,7 @@ void foldQuorum(TopologyState &state, const QList<Target> &members)
             worst.status = ProbeStatus::Warned;
         fold(hbase, worst);
     }
-    const bool isGone =
-        !members.isEmpty() && std::ranges::all_of(members, [](const Target &member) {
-            return isUnreachable(member.reports);
-        });
+    const bool isGone = !members.isEmpty() && std::ranges::all_of(members, isUnreachable);
     hbase.reachable = hbase.reachable && !isGone;
 }
 
@@ -154,7 +132,7 @@ ProbeStatus worstStatus(const QList<ProbeReport> &reports)
 const ProbeReport *worstReport(const QList<ProbeReport> &reports)
 {
     const auto worst = std::ranges::max_element(
-        reports, {}, [](const ProbeReport &report) { return badness(report.status); });
+        reports, {}, [](const ProbeReport &report) { return markOf(report.status); });
     return worst == reports.end() ? nullptr : &*worst;
 }
 
@@ -169,22 +147,22 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
     const QStringList nodeIds = nodeBoxIds(plan);
     QList<Target> members;
     for (const Target &target : targetsOf(reports)) {
-        const ProbeReport &worst = *worstReport(target.reports);
+        const ProbeReport &worst = *worstReport(target);
         const QString id = elementOf(worst, plan, nodeIds);
         if (id.isEmpty())
             continue;
         ElementState &element = state.elements[id];
         fold(element, worst);
-        if (target.probe == "hosts"_L1) // says nothing about the service of a name
+        if (worst.probe == "hosts"_L1) // says nothing about the service of a name
             continue;
-        element.reachable = element.reachable && !isUnreachable(target.reports);
+        element.reachable = element.reachable && !isUnreachable(target);
         if (element.version.isEmpty())
-            element.version = versionIn(target.reports);
-        for (const ProbeReport &report : target.reports) {
+            element.version = versionIn(target);
+        for (const ProbeReport &report : target) {
             if (element.product.isEmpty())
                 element.product = report.facts.value(u"product"_s).toString();
         }
-        if (target.probe == "zookeeper"_L1)
+        if (worst.probe == "zookeeper"_L1)
             members.append(target);
     }
     foldQuorum(state, members);

@@ -22,23 +22,13 @@ const QString kReverse = u"reverse"_s;
 const QString kLoopback = u"loopback"_s;
 const QString kPorts = u"ports"_s;
 
-/// What the tasks of one plan know together of this machine's resolver. Where it answers nobody,
-/// a thousand names would each wait for it in vain.
-class SharedResolver {
-public:
-    ResolvedName resolve(const QString &name, const ProbeRun &run);
-
-private:
-    /// So many names in a row that got no answer mean that no name gets one.
-    static constexpr int kEnough = 16;
-
-    std::atomic<int> m_unanswered = 0;
-};
-
-ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
+/// `unanswered`: how many names in a row got no answer, among all tasks of one plan. Where this
+/// machine's resolver answers nobody, a thousand names would each wait for it in vain.
+ResolvedName resolve(const QString &name, const ProbeRun &run, std::atomic<int> &unanswered)
 {
+    constexpr int kEnough = 16; // then no name gets one
     ResolvedName resolved;
-    if (m_unanswered >= kEnough) {
+    if (unanswered >= kEnough) {
         resolved.isAnswered = false;
         return resolved;
     }
@@ -48,17 +38,17 @@ ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
         resolved.problem = addresses.error().message;
     resolved.isAnswered = run.remainingMs() > 0;
     if (resolved.isAnswered)
-        m_unanswered = 0;
+        unanswered = 0;
     else if (!run.isCancelled())
-        ++m_unanswered;
+        ++unanswered;
     if (!resolved.addresses.isEmpty())
         resolved.reverse = resolveAddress(resolved.addresses.first(), run).value_or(QString());
     return resolved;
 }
 
-void testName(const PlanName &name, SharedResolver &resolver, ProbeRun &run)
+void testName(const PlanName &name, std::atomic<int> &unanswered, ProbeRun &run)
 {
-    const ResolvedName resolved = resolver.resolve(name.name, run);
+    const ResolvedName resolved = resolve(name.name, run, unanswered);
     if (run.isCancelled())
         return run.skipRest(Text::tr("Stopped"));
     QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(resolved.addresses)}};
@@ -126,7 +116,7 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
         facts);
 }
 
-ProbeTask nameTask(const PlanName &name, const std::shared_ptr<SharedResolver> &resolver)
+ProbeTask nameTask(const PlanName &name, const std::shared_ptr<std::atomic<int>> &unanswered)
 {
     return {kProbe,
             name.name,
@@ -136,15 +126,15 @@ ProbeTask nameTask(const PlanName &name, const std::shared_ptr<SharedResolver> &
              {kLoopback, Text::tr("Loopback")}},
             {},
             {},
-            [name, resolver](ProbeRun &run) { testName(name, *resolver, run); }};
+            [name, unanswered](ProbeRun &run) { testName(name, *unanswered, run); }};
 }
 
 QList<ProbeTask> hostsTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    const auto resolver = std::make_shared<SharedResolver>();
+    const auto unanswered = std::make_shared<std::atomic<int>>(0);
     for (const PlanName &name : namesOfPlan(input.plan))
-        tasks.append(nameTask(name, resolver));
+        tasks.append(nameTask(name, unanswered));
     if (input.profile == nullptr)
         return tasks;
     const QList<QHostAddress> own = QNetworkInterface::allAddresses();
