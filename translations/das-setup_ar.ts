@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation>لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -6088,10 +6095,6 @@
     <message>
         <source>Or with HAProxy</source>
         <translation>أو HAProxy</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>

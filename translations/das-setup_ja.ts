@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ja" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation>テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -6073,10 +6080,6 @@
     <message>
         <source>Or with HAProxy</source>
         <translation>または HAProxy</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>

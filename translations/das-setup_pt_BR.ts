@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="pt_BR" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation>O pacote não tem %1, que cria as tabelas: indique em “source” o pacote inteiro como foi baixado</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -6076,10 +6083,6 @@
     <message>
         <source>Or with HAProxy</source>
         <translation>Ou o HAProxy</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>O pacote não tem %1, que cria as tabelas: indique em “source” o pacote inteiro como foi baixado</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>

@@ -2,6 +2,13 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
+    <name>Text</name>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation>安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
+    </message>
+</context>
+<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -6073,10 +6080,6 @@
     <message>
         <source>Or with HAProxy</source>
         <translation>或 HAProxy</translation>
-    </message>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
     </message>
     <message>
         <source>Another program is creating its tables. Try again later</source>

@@ -10,6 +10,26 @@
 
 namespace das {
 
+namespace {
+
+/// Says so, and how many tables they have; `tableCounts`: by database.
+QString allAreThere(qsizetype databases, const QJsonObject &tableCounts)
+{
+    QStringList filled;
+    for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {
+        if (const int tables = it.value().toInt(); tables > 0)
+            filled.append(it.key() + u' ' + localNumber(tables));
+    }
+    QString text = Text::tr("All %1 databases of the plan exist").arg(localNumber(databases));
+    if (!filled.isEmpty())
+        text += u"; "_s + Text::tr("tables: %1").arg(listed(filled));
+    else if (tableCounts.size() == databases)
+        text += u"; "_s + Text::tr("all empty");
+    return text;
+}
+
+} // namespace
+
 QString faultText(const char *words, const QString &said, const DatabaseCaller &caller)
 {
     QString text = Text::tr(words);
@@ -80,22 +100,6 @@ QString listed(const QStringList &names)
         return names.join(u", "_s);
     return Text::tr("%1 and %2 more")
         .arg(names.first(kMaxCount).join(u", "_s), localNumber(names.size() - kMaxCount));
-}
-
-/// Says so, and how many tables they have; `tableCounts`: by database.
-static QString allAreThere(qsizetype databases, const QJsonObject &tableCounts)
-{
-    QStringList filled;
-    for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {
-        if (const int tables = it.value().toInt(); tables > 0)
-            filled.append(it.key() + u' ' + localNumber(tables));
-    }
-    QString text = Text::tr("All %1 databases of the plan exist").arg(localNumber(databases));
-    if (!filled.isEmpty())
-        text += u"; "_s + Text::tr("tables: %1").arg(listed(filled));
-    else if (tableCounts.size() == databases)
-        text += u"; "_s + Text::tr("all empty");
-    return text;
 }
 
 CheckResult databasesVerdict(const ProbeInput &input, const FoundDatabases &found)

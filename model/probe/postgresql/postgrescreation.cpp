@@ -83,11 +83,11 @@ Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &c
 Result<bool> fillOnPostgres(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
                             const TableStatements &statements)
 {
+    const DatabaseConnection &server = input.plan.connection();
     const PostgresHandshakeResult handshake =
-        readPostgresGreeting(run, input.plan.connection(), {place}, place.user);
+        readPostgresGreeting(run, server, {place}, place.user);
     if (!handshake)
         return failAs(handshake.error().fault);
-    const DatabaseConnection &server = input.plan.connection();
     SqlSession session{place.database, place.user, place.password, {schemaQuestion(place)}};
     const Result<SqlAnswer> answer = askOne(run, server, *handshake, session).and_then(whole);
     if (!answer)

@@ -144,7 +144,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     for (const DatabasePlace &place : places)
         server.places.append({place});
     const PostgresHandshakeResult first =
-        readPostgresGreeting(run, input.plan.connection(), places, connection.user);
+        readPostgresGreeting(run, connection, places, connection.user);
     if (!reportHandshake(run, connection, first))
         return;
     PostgresHandshake handshake = first ? *first : first.error().handshake;
