@@ -6,9 +6,9 @@ namespace das {
 
 namespace {
 
-void runAnsible(const CommandArguments &arguments, CommandContext &context)
+void runAnsible(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded || !isSound(*loaded, context))
         return;
     if (const Result<> fits = checkRollout(loaded->plan); !fits)
@@ -18,12 +18,10 @@ void runAnsible(const CommandArguments &arguments, CommandContext &context)
     if (!packs)
         return;
     warnOfPacks(*loaded, *packs, context);
-    const Result<WrittenExport> written = writeAnsible(work, arguments.text(u"--out"_s));
+    const Result<WrittenExport> written = writeAnsible(work, context.text(u"--out"_s));
     if (!written)
         return context.stop(ExitFailure, written.error());
-    for (const QString &note : written->notes)
-        context.message(note);
-    context.printWritten(written->paths);
+    context.printWritten(written->paths, written->notes);
 }
 
 } // namespace

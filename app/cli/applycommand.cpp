@@ -80,19 +80,19 @@ bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &cont
     return false;
 }
 
-void runApply(const CommandArguments &arguments, CommandContext &context)
+void runApply(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded || !isSound(*loaded, context))
         return;
-    const Result<QList<NodePlan>> nodes = chosenNodes(*loaded, arguments.text(u"--node"_s));
+    const Result<QList<NodePlan>> nodes = chosenNodes(*loaded, context.text(u"--node"_s));
     if (!nodes)
         return context.stop(ExitUsage, nodes.error());
     QList<NodeStart> starts;
     for (const NodePlan &node : *nodes)
         starts.append({node, node.home});
     const Result<Secrets> secrets =
-        readPlanSecrets(arguments.text(u"--secrets"_s), loaded->plan,
+        readPlanSecrets(context.text(u"--secrets"_s), loaded->plan,
                         haveOwnPasswords(starts, *loaded->profile), context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
@@ -109,7 +109,7 @@ void runApply(const CommandArguments &arguments, CommandContext &context)
             packs->homes.remove(home.home); // nothing is written there
     }
     warnOfPacks(*loaded, *packs, context);
-    if (!isConfirmed(*packs, arguments.flag(u"--yes"_s), context))
+    if (!isConfirmed(*packs, context.flag(u"--yes"_s), context))
         return;
     const Result<QList<AppliedHome>> applied = applyToHomes(*homes, planToJson(loaded->plan));
     if (!applied)

@@ -39,18 +39,18 @@ Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interrupti
     return {};
 }
 
-void runBundle(const CommandArguments &arguments, CommandContext &context)
+void runBundle(CommandContext &context)
 {
-    std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded || !isSound(*loaded, context))
         return;
     const QString source = loaded->resolved(loaded->plan.source);
-    const bool isFull = arguments.flag(u"--full"_s);
+    const bool isFull = context.flag(u"--full"_s);
     if (const Result<> usable = isFull ? checkIsNoFolder(source) : Result<>(); !usable)
         return context.stop(ExitUsage, usable.error());
     const QList<NodeStart> starts = startsOfBundles(loaded->work({}));
     const Result<Secrets> secrets =
-        readPlanSecrets(arguments.text(u"--secrets"_s), loaded->plan,
+        readPlanSecrets(context.text(u"--secrets"_s), loaded->plan,
                         haveOwnPasswords(starts, *loaded->profile), context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
@@ -58,7 +58,7 @@ void runBundle(const CommandArguments &arguments, CommandContext &context)
     if (!packs)
         return;
     const Interruption interruption;
-    if (arguments.flag(u"--fetch-jars"_s)) {
+    if (context.flag(u"--fetch-jars"_s)) {
         if (const Result<> fetched = fetchJars(loaded->plan, *packs, interruption, context);
             !fetched)
             return context.stop(ExitFailure, fetched.error());
@@ -66,15 +66,13 @@ void runBundle(const CommandArguments &arguments, CommandContext &context)
     warnOfPacks(*loaded, *packs, context);
     const auto shouldContinue = [&](int /*done*/) { return !interruption.isAsked(); };
     const Result<WrittenExport> written =
-        writeBundles(loaded->work(*secrets), arguments.text(u"--out"_s), shouldContinue,
+        writeBundles(loaded->work(*secrets), context.text(u"--out"_s), shouldContinue,
                      isFull ? BundleKind::WholePack : BundleKind::ChangedFiles);
     if (!written && interruption.isAsked())
         return context.stop(ExitFailure, written.error());
     if (!written)
         return context.stop(written.error());
-    for (const QString &note : written->notes)
-        context.message(note);
-    context.printWritten(written->paths);
+    context.printWritten(written->paths, written->notes);
 }
 
 } // namespace

@@ -8,9 +8,9 @@ namespace das {
 
 namespace {
 
-void runCheck(const CommandArguments &arguments, CommandContext &context)
+void runCheck(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadPlan(context.planFile(), context);
     if (!loaded)
         return;
     const QString source = loaded->resolved(loaded->plan.source);
@@ -22,15 +22,9 @@ void runCheck(const CommandArguments &arguments, CommandContext &context)
     const PackSurveys packs{surveyPackAt(source, loaded->plan.product),
                             surveyHomes(places.homes, loaded->plan.product), surveyJars(places)};
     const QList<Issue> issues = validate(loaded->plan, loaded->profile, packs);
-    QJsonArray array;
-    for (const Issue &issue : issues) {
-        if (arguments.flag(u"--json"_s))
-            array.append(objectOf(issue));
-        else
-            context.print(lineOf(issue));
-    }
-    if (arguments.flag(u"--json"_s))
-        context.printJson(array);
+    for (const Issue &issue : issues)
+        context.printItem(lineOf(issue), objectOf(issue));
+    context.endItems();
 
     if (!packs.source && !source.isEmpty())
         context.message(

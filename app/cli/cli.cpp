@@ -39,17 +39,15 @@ void addTo(CLI::App &program, const Command &command)
     }
 }
 
-CommandArguments argumentsOf(const Command &command, const CLI::App &parser)
+void readArguments(const Command &command, const CLI::App &parser, CommandContext &context)
 {
-    CommandArguments arguments;
     for (const CommandOption &option : command.options) {
-        QStringList &values = arguments.values[option.name];
+        QStringList &values = context.arguments[option.name];
         for (const std::string &value : parser.get_option(option.name.toStdString())->results())
             values.append(QString::fromStdString(value));
         if (values.isEmpty() && !option.preset.isEmpty())
             values.append(option.preset);
     }
-    return arguments;
 }
 
 /// Why a call cannot be parsed, for people. The parser's own words are not translated.
@@ -139,9 +137,11 @@ void run(const QStringList &arguments, CommandContext &context)
         return;
     }
     for (const Command &command : known) {
-        if (const CLI::App &verb = *program.get_subcommand(command.name.toStdString());
-            verb.parsed())
-            command.run(argumentsOf(command, verb), context);
+        const CLI::App &verb = *program.get_subcommand(command.name.toStdString());
+        if (!verb.parsed())
+            continue;
+        readArguments(command, verb, context);
+        command.run(context);
     }
 }
 

@@ -39,13 +39,24 @@ void CommandContext::printJson(const QByteArray &json) const
     streams.out << plainJson(json).toStdString();
 }
 
-void CommandContext::printJson(const QJsonArray &array) const
+void CommandContext::printItem(const QString &line, const QJsonObject &object)
 {
-    printJson(QJsonDocument(array).toJson(QJsonDocument::Indented));
+    if (wantsJson())
+        items.append(object);
+    else
+        print(line);
 }
 
-void CommandContext::printWritten(const QStringList &paths) const
+void CommandContext::endItems() const
 {
+    if (wantsJson())
+        printJson(QJsonDocument(items).toJson(QJsonDocument::Indented));
+}
+
+void CommandContext::printWritten(const QStringList &paths, const QStringList &notes) const
+{
+    for (const QString &note : notes)
+        message(note);
     for (const QString &path : paths) {
         if (!path.endsWith(kOlderSuffix))
             print(path);

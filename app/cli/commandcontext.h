@@ -10,6 +10,7 @@
 #include "validate/validate.h"
 #include "work/clusterwork.h"
 
+#include <QHash>
 #include <QJsonArray>
 #include <QJsonObject>
 
@@ -19,6 +20,14 @@ namespace das {
 struct CommandContext {
     CliStreams streams;
     int exitCode = ExitDone;
+    QHash<QString, QStringList> arguments = {}; ///< what the call gave, by the names of the options
+    QJsonArray items = {};                      ///< for --json
+
+    QString text(const QString &name) const { return list(name).value(0); }
+    bool flag(const QString &name) const { return text(name) == "true"_L1; }
+    QStringList list(const QString &name) const { return arguments.value(name); }
+    QString planFile() const { return text(u"PLAN"_s); }
+    bool wantsJson() const { return flag(u"--json"_s); }
 
     /// To out and to err, with a line break. One line, whatever the values in it hold; no terminal
     /// obeys them.
@@ -26,9 +35,11 @@ struct CommandContext {
     void message(const QString &line) const;
     void printText(const QString &lines) const; ///< to out; the same for each line
     void printJson(const QByteArray &json) const;
-    void printJson(const QJsonArray &array) const;
+    /// One of the things that a verb lists: the line now, or with --json the object in endItems().
+    void printItem(const QString &line, const QJsonObject &object);
+    void endItems() const;
     /// Names what was written, and says so where something that was there had to make room.
-    void printWritten(const QStringList &paths) const;
+    void printWritten(const QStringList &paths, const QStringList &notes = {}) const;
     /// Writes the file that the call names, as writeKeepingOlder(); a failure leaves ExitFailure.
     /// Returns whether it is written.
     bool write(const QString &path, const QByteArray &bytes);

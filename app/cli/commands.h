@@ -2,8 +2,6 @@
 
 #include "cli/commandcontext.h"
 
-#include <QHash>
-
 namespace das {
 
 enum class OptionKind : quint8 {
@@ -23,18 +21,6 @@ struct CommandOption {
     QString preset = {}; ///< the value where none is given
 };
 
-/// What a call gave, by the names of the options.
-struct CommandArguments {
-    QHash<QString, QStringList> values;
-
-    QString text(const QString &name) const { return values.value(name).value(0); }
-    bool flag(const QString &name) const { return text(name) == "true"_L1; }
-    QStringList list(const QString &name) const { return values.value(name); }
-};
-
-/// What a verb does.
-using CommandRun = void (*)(const CommandArguments &arguments, CommandContext &context);
-
 /// One verb of the program.
 struct Command {
     QString name;
@@ -42,7 +28,7 @@ struct Command {
     QString details;      ///< the sentences that somebody who uses it wants besides; may be empty
     QStringList examples; ///< calls
     QList<CommandOption> options;
-    CommandRun run = nullptr;
+    void (*run)(CommandContext &context) = nullptr;
 };
 
 /// The verbs, in the order of the help.

@@ -79,14 +79,14 @@ void createDatabases(const LoadedPlan &loaded, const QString &secretsFile, bool 
     printForAdministrators(loaded, **plugin, context);
 }
 
-void runDatabases(const CommandArguments &arguments, CommandContext &context)
+void runDatabases(CommandContext &context)
 {
-    const auto loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const auto loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded)
         return;
-    if (arguments.flag(u"--create"_s))
-        return createDatabases(*loaded, arguments.text(u"--secrets"_s),
-                               arguments.flag(u"--tables"_s), context);
+    if (context.flag(u"--create"_s))
+        return createDatabases(*loaded, context.text(u"--secrets"_s), context.flag(u"--tables"_s),
+                               context);
     context.printText(createDatabasesSql(*loaded->profile, loaded->plan));
 }
 

@@ -11,9 +11,9 @@ namespace das {
 
 namespace {
 
-void drawDiagram(const CommandArguments &arguments, CommandContext &context)
+void drawDiagram(CommandContext &context)
 {
-    const QString file = arguments.text(u"PLAN"_s);
+    const QString file = context.planFile();
     const std::optional<LoadedPlan> loaded = loadPlan(file, context);
     if (!loaded)
         return;
@@ -21,11 +21,11 @@ void drawDiagram(const CommandArguments &arguments, CommandContext &context)
         topologyState(loaded->plan, validate(loaded->plan, loaded->profile));
     const QString name = QFileInfo(file).completeBaseName();
     const QByteArray svg =
-        arguments.flag(u"--slide"_s)
+        context.flag(u"--slide"_s)
             ? topologyFigure(layoutSlide(name, loaded->plan, loaded->profile, {}))
             : topologySvg(layoutTopology(loaded->plan, loaded->profile, state),
                           svgTitle(name, loaded->plan, loaded->profile, {}));
-    context.write(arguments.text(u"--out"_s), svg);
+    context.write(context.text(u"--out"_s), svg);
 }
 
 } // namespace

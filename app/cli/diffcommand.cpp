@@ -27,9 +27,8 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 
 /// What was written into the homes, and what became of it. Somebody's edit is the difference that
 /// counts.
-void showSides(const QList<NodePlan> &nodes, bool asJson, CommandContext &context)
+void showSides(const QList<NodePlan> &nodes, CommandContext &context)
 {
-    QJsonArray array;
     const auto show = [&](const QString &nodeId, const FileChange &file, const DiffSides &sides) {
         const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, sides);
         if (diff.unified.isEmpty())
@@ -37,8 +36,8 @@ void showSides(const QList<NodePlan> &nodes, bool asJson, CommandContext &contex
         QJsonObject object = toJson(nodeId, file, diff);
         object.insert(u"from"_s, sides.before);
         object.insert(u"to"_s, sides.after);
-        array.append(object);
-        if (!asJson)
+        context.items.append(object);
+        if (!context.wantsJson())
             context.printText(diff.unified);
     };
     for (const NodePlan &node : nodes) {
@@ -63,25 +62,20 @@ void showSides(const QList<NodePlan> &nodes, bool asJson, CommandContext &contex
                 context.exitCode = ExitNo;
         }
     }
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
-void showDifferences(const QString &otherFile, const ClusterPlan &plan, bool asJson,
-                     CommandContext &context)
+void showDifferences(const QString &otherFile, const ClusterPlan &plan, CommandContext &context)
 {
     const std::optional<LoadedPlan> other = loadKnownPlan(otherFile, context);
     if (!other)
         return;
-    QJsonArray array;
     for (const auto &[where, from, to] : differencesOf(other->plan, plan)) {
-        array.append(QJsonObject{{u"where"_s, where}, {u"from"_s, from}, {u"to"_s, to}});
-        if (!asJson)
-            context.print(u"%1: \"%2\" -> \"%3\""_s.arg(where, from, to));
+        context.printItem(u"%1: \"%2\" -> \"%3\""_s.arg(where, from, to),
+                          {{u"where"_s, where}, {u"from"_s, from}, {u"to"_s, to}});
         context.exitCode = ExitNo;
     }
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
 QList<NodePlan> nodesNamed(const LoadedPlan &loaded, const QString &only)
@@ -92,20 +86,20 @@ QList<NodePlan> nodesNamed(const LoadedPlan &loaded, const QString &only)
     return nodes;
 }
 
-void runDiff(const CommandArguments &arguments, CommandContext &context)
+void runDiff(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded)
         return;
-    if (const QString other = arguments.text(u"--against"_s); !other.isEmpty())
-        return showDifferences(other, loaded->plan, arguments.flag(u"--json"_s), context);
-    const QString only = arguments.text(u"--node"_s);
+    if (const QString other = context.text(u"--against"_s); !other.isEmpty())
+        return showDifferences(other, loaded->plan, context);
+    const QString only = context.text(u"--node"_s);
     if (!only.isEmpty() && loaded->plan.node(only) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
         return context.stop(ExitUsage, {text.arg(only), loaded->file});
     }
-    if (arguments.flag(u"--sides"_s))
-        return showSides(nodesNamed(*loaded, only), arguments.flag(u"--json"_s), context);
+    if (context.flag(u"--sides"_s))
+        return showSides(nodesNamed(*loaded, only), context);
     ClusterWork work = asPreview(loaded->work({}));
     QList<NodeStart> starts = startsAsTheyAre(work);
     if (!only.isEmpty())
@@ -116,16 +110,14 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     // Who has only the originals is a reviewer, and has no passwords either.
     const bool needsNone = isSnapshotFile(work.source) || haveOwnPasswords(starts, *work.profile);
     const Result<Secrets> secrets =
-        readPlanSecrets(arguments.text(u"--secrets"_s), loaded->plan, needsNone, context);
+        readPlanSecrets(context.text(u"--secrets"_s), loaded->plan, needsNone, context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
     work.secrets = *secrets;
-    const bool asJson = arguments.flag(u"--json"_s);
-    QJsonArray array;
     const auto show = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         for (qsizetype i = 0; i < diffs.size(); ++i) {
-            if (asJson)
-                array.append(toJson(node.nodeId, node.files[i], diffs[i]));
+            if (context.wantsJson())
+                context.items.append(toJson(node.nodeId, node.files[i], diffs[i]));
             else
                 context.printText(diffs[i].unified);
             context.exitCode = ExitNo;
@@ -146,8 +138,7 @@ void runDiff(const CommandArguments &arguments, CommandContext &context)
     if (const Result<> done = forEachNode(work, starts, newTask); !done)
         return context.stop(done.error());
     warnOfPacks(*loaded, *packs, context);
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
 } // namespace

@@ -9,29 +9,22 @@ namespace das {
 
 namespace {
 
-void runExplain(const CommandArguments &arguments, CommandContext &context)
+void runExplain(CommandContext &context)
 {
-    const QString id = arguments.text(u"RULE"_s);
-    QList<RuleFact> rules = ruleFacts();
-    if (!id.isEmpty())
-        rules.removeIf([&id](const RuleFact &rule) { return rule.ruleId != id; });
-    if (rules.isEmpty()) {
-        context.stop(ExitUsage,
-                     {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.").arg(id)});
-        return;
-    }
-    QJsonArray array;
-    for (const auto &[ruleId, fact] : std::as_const(rules)) {
-        if (arguments.flag(u"--json"_s))
-            array.append(
-                QJsonObject{{u"rule"_s, ruleId}, {u"fact"_s, fact->name}, {u"text"_s, fact->text}});
-        else if (id.isEmpty())
-            context.print(ruleId + u'\t' + fact->name);
+    const QString id = context.text(u"RULE"_s);
+    if (!id.isEmpty() && !ruleIds().contains(id))
+        return context.stop(
+            ExitUsage, {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.").arg(id)});
+    for (const QString &rule : id.isEmpty() ? ruleIds() : QStringList{id}) {
+        const ProductFact *fact = factBehind(rule);
+        if (id.isEmpty() || context.wantsJson())
+            context.printItem(
+                rule + u'\t' + fact->name,
+                {{u"rule"_s, rule}, {u"fact"_s, fact->name}, {u"text"_s, fact->text}});
         else
             context.printText(fact->title + u"\n\n"_s + fact->text + u'\n');
     }
-    if (arguments.flag(u"--json"_s))
-        context.printJson(array);
+    context.endItems();
 }
 
 } // namespace

@@ -16,34 +16,31 @@ namespace das {
 
 namespace {
 
-void report(const QList<Issue> &issues, bool asJson, CommandContext &context)
+void report(const QList<Issue> &issues, CommandContext &context)
 {
-    QJsonArray array;
     for (const Issue &found : issues) {
         if (found.severity == Severity::Error)
             context.exitCode = ExitNo;
-        if (!asJson) {
+        if (!context.wantsJson()) {
             context.message(lineOf(found));
             continue;
         }
         QJsonObject object = objectOf(found);
         object.insert(u"file"_s, found.place.file);
         object.insert(u"line"_s, found.place.line);
-        array.append(object);
+        context.items.append(object);
     }
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
 /// Says what the import waits for, and whether it may continue with that.
-bool isAnswered(RemoteImport &remote, const CommandArguments &arguments,
-                const CommandContext &context)
+bool isAnswered(RemoteImport &remote, const CommandContext &context)
 {
     const auto count = static_cast<int>(remote.subjects().size());
     const auto isAgreed = [&](const QString &word, const QString &option, const QString &question) {
         for (const QString &subject : remote.subjects())
             context.message(word.leftJustified(12) + subject);
-        const bool isYes = arguments.flag(option) || context.isAgreed(question);
+        const bool isYes = context.flag(option) || context.isAgreed(question);
         if (!isYes && !context.isAtTerminal())
             context.message(Text::tr("Skipped; %1 answers the question: %2").arg(option, question));
         return isYes;
@@ -69,28 +66,25 @@ bool isAnswered(RemoteImport &remote, const CommandArguments &arguments,
 }
 
 std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const QStringList &paths,
-                                             const QString &folder,
-                                             const CommandArguments &arguments,
-                                             CommandContext &context)
+                                             const QString &folder, CommandContext &context)
 {
-    RemoteImport remote(addresses, arguments.text(u"--settings"_s));
+    RemoteImport remote(addresses, context.text(u"--settings"_s));
     const auto never = [] { return false; };
     Result<> ran = remote.run(never);
     for (; ran && remote.question() != RemoteImport::Question::None; ran = remote.run(never)) {
-        if (!isAnswered(remote, arguments, context))
+        if (!isAnswered(remote, context))
             remote.decline();
     }
     const Result<ImportedCluster> imported =
-        ran.and_then([&] { return remote.import(folder, arguments.text(u"--product"_s), paths); });
+        ran.and_then([&] { return remote.import(folder, context.text(u"--product"_s), paths); });
     if (!imported)
         context.stop(ExitFailure, imported.error());
     return imported ? std::optional(*imported) : std::nullopt;
 }
 
-std::optional<ImportedCluster>
-importPaths(const QStringList &paths, const CommandArguments &arguments, CommandContext &context)
+std::optional<ImportedCluster> importPaths(const QStringList &paths, CommandContext &context)
 {
-    const auto opened = openHomes(paths, arguments.text(u"--product"_s));
+    const auto opened = openHomes(paths, context.text(u"--product"_s));
     if (!opened) {
         context.stop(opened.error().isUnsupported ? ExitUsage : ExitFailure, opened.error().error);
         if (!opened.error().candidates.isEmpty())
@@ -104,33 +98,32 @@ importPaths(const QStringList &paths, const CommandArguments &arguments, Command
     return imported ? std::optional(*imported) : std::nullopt;
 }
 
-void runImport(const CommandArguments &arguments, CommandContext &context)
+void runImport(CommandContext &context)
 {
     QStringList addresses;
     QStringList paths;
-    for (const QString &word : arguments.list(u"HOME"_s))
+    for (const QString &word : context.list(u"HOME"_s))
         (isSshAddress(word) && !QFileInfo::exists(word) ? addresses : paths).append(word);
-    const QString file = arguments.text(u"--out"_s);
+    const QString file = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
     // Without a file, the plan that is printed names them there.
     const auto tidy =
         qScopeGuard([&] { return file.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =
-        addresses.isEmpty() ? importPaths(paths, arguments, context)
-                            : importOverSsh(addresses, paths, folder, arguments, context);
+        addresses.isEmpty() ? importPaths(paths, context)
+                            : importOverSsh(addresses, paths, folder, context);
     if (!imported)
         return;
-    const bool asJson = arguments.flag(u"--json"_s);
     if (!file.isEmpty()) {
         const Result<ClusterPlan> plan = withSnapshotsBeside(file, imported->plan);
         if (!plan)
             return context.stop(ExitFailure, plan.error());
         if (!context.write(file, planToJson(*plan)))
             return;
-    } else if (!asJson) {
+    } else if (!context.wantsJson()) {
         context.printJson(planToJson(imported->plan));
     }
-    report(imported->issues, asJson, context);
+    report(imported->issues, context);
 }
 
 } // namespace

@@ -79,7 +79,7 @@ QStringList secretsNeeded(const ClusterPlan &plan, const QStringList &only)
     return needed;
 }
 
-void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds budget, bool asJson,
+void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds budget,
               CommandContext &context)
 {
     ProbeRunner runner;
@@ -87,42 +87,36 @@ void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds budget, b
     futures.reserve(tasks.size());
     for (const ProbeTask &task : tasks)
         futures.append(runner.start(task, budget));
-    QJsonArray array;
     for (QFuture<ProbeReport> &future : futures) {
         future.waitForFinished();
         for (const ProbeReport &report : future.results()) {
             if (report.status == ProbeStatus::Failed)
                 context.exitCode = ExitNo;
-            if (asJson)
-                array.append(objectOf(report));
-            else
-                context.print(lineOf(report));
+            context.printItem(lineOf(report), objectOf(report));
         }
     }
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
-void runProbe(const CommandArguments &arguments, CommandContext &context)
+void runProbe(CommandContext &context)
 {
     const Result<const Services *> &plugin = services();
     if (!plugin)
         return context.stop(ExitFailure, plugin.error());
-    const Result<QStringList> only = namesOf(arguments.text(u"--only"_s), **plugin);
+    const Result<QStringList> only = namesOf(context.text(u"--only"_s), **plugin);
     if (!only)
         return context.stop(ExitUsage, only.error());
-    const Result<std::chrono::milliseconds> budget = budgetOf(arguments.text(u"--timeout"_s));
+    const Result<std::chrono::milliseconds> budget = budgetOf(context.text(u"--timeout"_s));
     if (!budget)
         return context.stop(ExitUsage, budget.error());
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded)
         return;
     const Result<Secrets> secrets = readSecrets(
-        arguments.text(u"--secrets"_s), secretsNeeded(loaded->plan, *only), loaded->plan, context);
+        context.text(u"--secrets"_s), secretsNeeded(loaded->plan, *only), loaded->plan, context);
     if (!secrets)
         return context.stop(ExitUsage, secrets.error());
-    runTasks((*plugin)->tasks({loaded->plan, loaded->profile, *secrets}, *only), *budget,
-             arguments.flag(u"--json"_s), context);
+    runTasks((*plugin)->tasks({loaded->plan, loaded->profile, *secrets}, *only), *budget, context);
 }
 
 } // namespace

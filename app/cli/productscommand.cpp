@@ -9,22 +9,15 @@ namespace das {
 
 namespace {
 
-void runProducts(const CommandArguments &arguments, CommandContext &context)
+void runProducts(CommandContext &context)
 {
     const Result<QList<ProductProfile>> profiles = loadProfiles();
-    if (!profiles) {
-        context.stop(arguments.flag(u"--check"_s) ? ExitNo : ExitFailure, profiles.error());
-        return;
-    }
-    QJsonArray array;
-    for (const ProductProfile &profile : *profiles) {
-        if (arguments.flag(u"--json"_s))
-            array.append(QJsonObject{{u"id"_s, profile.id}, {u"title"_s, profile.title}});
-        else
-            context.print(profile.id + u'\t' + profile.title);
-    }
-    if (arguments.flag(u"--json"_s))
-        context.printJson(array);
+    if (!profiles)
+        return context.stop(context.flag(u"--check"_s) ? ExitNo : ExitFailure, profiles.error());
+    for (const ProductProfile &profile : *profiles)
+        context.printItem(profile.id + u'\t' + profile.title,
+                          {{u"id"_s, profile.id}, {u"title"_s, profile.title}});
+    context.endItems();
 }
 
 } // namespace

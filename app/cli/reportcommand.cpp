@@ -11,16 +11,16 @@ namespace das {
 
 namespace {
 
-void writeReport(const CommandArguments &arguments, CommandContext &context)
+void writeReport(CommandContext &context)
 {
-    const QString file = arguments.text(u"PLAN"_s);
+    const QString file = context.planFile();
     const std::optional<LoadedPlan> loaded = loadPlan(file, context);
     if (!loaded)
         return;
     const QString date =
         QLocale::c().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
     context.write(
-        arguments.text(u"--out"_s),
+        context.text(u"--out"_s),
         clusterReport(loaded->profile, loaded->plan,
                       {QFileInfo(file).completeBaseName(), date, writtenTable(loaded->plan),
                        topologyState(loaded->plan, validate(loaded->plan, loaded->profile))}));

@@ -35,23 +35,18 @@ QJsonObject objectOf(const BackupSet &set)
             {u"files"_s, files}};
 }
 
-void listSets(const QStringList &homes, bool asJson, CommandContext &context)
+void listSets(const QStringList &homes, CommandContext &context)
 {
-    QJsonArray array;
     for (const QString &home : homes) {
         const Result<QList<BackupSet>> sets = backupSets(home);
         if (!sets)
             return context.stop(ExitFailure, sets.error());
-        for (const BackupSet &set : *sets) {
-            if (asJson)
-                array.append(objectOf(set));
-            else
-                context.print(Text::tr("%1  %2  %n files", nullptr, int(set.files.size()))
-                                  .arg(stateName(set.state), set.folder()));
-        }
+        for (const BackupSet &set : *sets)
+            context.printItem(Text::tr("%1  %2  %n files", nullptr, int(set.files.size()))
+                                  .arg(stateName(set.state), set.folder()),
+                              objectOf(set));
     }
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
 /// What restoring would do to each file that was edited, as a diff.
@@ -76,21 +71,21 @@ void removeRestored(const QStringList &homes, CommandContext &context)
         context.print(folder);
 }
 
-void runRestore(const CommandArguments &arguments, CommandContext &context)
+void runRestore(CommandContext &context)
 {
-    const QStringList homes = arguments.list(u"HOME"_s);
+    const QStringList homes = context.list(u"HOME"_s);
     for (const QString &home : homes) {
         if (!QFileInfo(home).isDir())
             return context.stop(
                 ExitUsage,
                 {Text::tr("is not a folder; choose the installation folder of a node"), home});
     }
-    if (arguments.flag(u"--list"_s))
-        return listSets(homes, arguments.flag(u"--json"_s), context);
-    if (arguments.flag(u"--remove-restored"_s))
+    if (context.flag(u"--list"_s))
+        return listSets(homes, context);
+    if (context.flag(u"--remove-restored"_s))
         return removeRestored(homes, context);
     const Result<RestoreOutcome> outcome = restoreHomes(
-        homes, arguments.flag(u"--force"_s) ? EditedFiles::Replace : EditedFiles::Refuse);
+        homes, context.flag(u"--force"_s) ? EditedFiles::Replace : EditedFiles::Refuse);
     if (!outcome)
         return context.stop(ExitFailure, outcome.error());
     if (!outcome->edited.isEmpty())

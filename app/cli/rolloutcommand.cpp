@@ -55,39 +55,30 @@ QString lineOf(const NodeProgress &node)
     return line;
 }
 
-/// Says on err what is new since it was asked last.
-class ProgressPrinter {
-public:
-    explicit ProgressPrinter(const CommandContext &context) : m_context(context) {}
-
-    /// False once Ctrl-C was pressed.
-    bool tell(const QList<NodeProgress> &nodes)
-    {
-        for (qsizetype i = 0; i < nodes.size(); ++i) {
-            const QString line = lineOf(nodes[i]);
-            const bool isTelling = nodes[i].step != RolloutStep::Waiting || !nodes[i].due.isEmpty();
-            if (isTelling && m_told.value(nodes[i].node) != line)
-                m_context.message(line);
-            m_told.insert(nodes[i].node, line);
-        }
-        if (m_interruption.isAsked() && !std::exchange(m_isStopping, true))
-            m_context.message(
-                Text::tr("Stopping after the current step. Running servers keep running"));
-        return !m_isStopping;
-    }
-
-private:
-    const CommandContext &m_context;
-    QHash<QString, QString> m_told;
-    Interruption m_interruption;
-    bool m_isStopping = false;
-};
-
-RolloutAccess accessOf(const CommandArguments &arguments, const CommandContext &context)
+/// Says on err what is new since it was told last; answers false once Ctrl-C was pressed.
+ProgressCallback progressPrinter(const Interruption &interruption, const CommandContext &context)
 {
-    RolloutAccess access{.user = arguments.text(u"--user"_s),
-                         .owner = arguments.text(u"--owner"_s),
-                         .settings = arguments.text(u"--settings"_s)};
+    return [&, told = QHash<QString, QString>(),
+            isStopping = false](const QList<NodeProgress> &nodes) mutable {
+        for (const NodeProgress &node : nodes) {
+            const QString line = lineOf(node);
+            const bool isTelling = node.step != RolloutStep::Waiting || !node.due.isEmpty();
+            if (isTelling && told.value(node.node) != line)
+                context.message(line);
+            told.insert(node.node, line);
+        }
+        if (interruption.isAsked() && !std::exchange(isStopping, true))
+            context.message(
+                Text::tr("Stopping after the current step. Running servers keep running"));
+        return !isStopping;
+    };
+}
+
+RolloutAccess accessOf(const CommandContext &context)
+{
+    RolloutAccess access{.user = context.text(u"--user"_s),
+                         .owner = context.text(u"--owner"_s),
+                         .settings = context.text(u"--settings"_s)};
     if (!access.owner.isEmpty())
         access.sudoPassword =
             promptFor(Text::tr("Password for sudo on the nodes (may be empty)"), context)
@@ -96,8 +87,7 @@ RolloutAccess accessOf(const CommandArguments &arguments, const CommandContext &
 }
 
 /// Shows the keys of hosts that are new, and says whether they are trusted.
-bool areKeysAccepted(const QList<NodeProgress> &nodes, const CommandArguments &arguments,
-                     const CommandContext &context)
+bool areKeysAccepted(const QList<NodeProgress> &nodes, const CommandContext &context)
 {
     int count = 0;
     for (const NodeProgress &node : nodes) {
@@ -106,7 +96,7 @@ bool areKeysAccepted(const QList<NodeProgress> &nodes, const CommandArguments &a
         ++count;
         context.message(u"new key     %1  %2"_s.arg(node.node, node.newKey));
     }
-    return arguments.flag(u"--new-keys"_s) ||
+    return context.flag(u"--new-keys"_s) ||
            context.isAgreed(Text::tr("%n unknown host keys. Trust them?", nullptr, count));
 }
 
@@ -122,23 +112,22 @@ bool mayLeave(const RolloutEnd &end, const CommandContext &context)
                  nullptr, int(end.leaving)));
 }
 
-RolloutKind kindOf(const CommandArguments &arguments)
+RolloutKind kindOf(const CommandContext &context)
 {
-    if (arguments.flag(u"--check"_s))
+    if (context.flag(u"--check"_s))
         return RolloutKind::Look;
-    if (arguments.flag(u"--dry-run"_s))
+    if (context.flag(u"--dry-run"_s))
         return RolloutKind::DryRun;
-    return arguments.flag(u"--back"_s) ? RolloutKind::PutBack : RolloutKind::Rollout;
+    return context.flag(u"--back"_s) ? RolloutKind::PutBack : RolloutKind::Rollout;
 }
 
 /// Runs it, and again once somebody has agreed to what it stopped for. std::nullopt: nobody did.
 std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd>()> &run,
-                                           RolloutAccess &access, const CommandArguments &arguments,
-                                           CommandContext &context)
+                                           RolloutAccess &access, CommandContext &context)
 {
     Result<RolloutEnd> end = run();
     while (end && std::ranges::any_of(end->nodes, isNewHost)) { // a slow one may show up later
-        if (!areKeysAccepted(end->nodes, arguments, context)) {
+        if (!areKeysAccepted(end->nodes, context)) {
             context.stop(
                 ExitNo,
                 {Text::tr("nothing was changed; use --new-keys to trust unknown host keys")});
@@ -181,9 +170,9 @@ void printNodes(const QList<NodeProgress> &nodes, RolloutKind kind, const Comman
     }
 }
 
-void runRollout(const CommandArguments &arguments, CommandContext &context)
+void runRollout(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded || !isSound(*loaded, context))
         return;
     if (const Result<> fits = checkRollout(loaded->plan); !fits)
@@ -193,37 +182,37 @@ void runRollout(const CommandArguments &arguments, CommandContext &context)
     if (const QString source = loaded->resolved(loaded->plan.source);
         !source.isEmpty() && !openPackOf(*loaded, source, context))
         return;
-    if (arguments.flag(u"--back"_s) && arguments.flag(u"--dry-run"_s))
+    if (context.flag(u"--back"_s) && context.flag(u"--dry-run"_s))
         return context.stop(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
-    const RolloutKind kind = kindOf(arguments);
+    const RolloutKind kind = kindOf(context);
     Secrets secrets;
     if (kind == RolloutKind::Rollout || kind == RolloutKind::DryRun) {
         const Result<Secrets> found =
-            readSecrets(arguments.text(u"--secrets"_s), missingSecrets(loaded->plan, {}),
+            readSecrets(context.text(u"--secrets"_s), missingSecrets(loaded->plan, {}),
                         loaded->plan, context, furtherSecrets(loaded->plan));
         if (!found)
             return context.stop(ExitUsage, found.error());
         secrets = *found;
-    } else if (kind == RolloutKind::PutBack && !arguments.flag(u"--yes"_s) &&
+    } else if (kind == RolloutKind::PutBack && !context.flag(u"--yes"_s) &&
                !context.isAgreed(
                    Text::tr("Restore the files as they were before the last deployment? Servers "
                             "that it started stop; all others restart."))) {
         return context.stop(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
     }
-    RolloutAccess access = accessOf(arguments, context);
-    if (arguments.flag(u"--yes"_s)) {
+    RolloutAccess access = accessOf(context);
+    if (context.flag(u"--yes"_s)) {
         access.pause = RolloutPause::None;
         access.takesOver = true;
     }
-    ProgressPrinter progress(context);
+    const Interruption interruption;
+    const ProgressCallback tell = progressPrinter(interruption, context);
     const ClusterWork work = loaded->work(secrets);
     const auto run = [&] {
-        return rollout(
-            work, kind, access,
-            [&progress](const QList<NodeProgress> &nodes) { return progress.tell(nodes); },
-            arguments.flag(u"--no-databases"_s) ? RolloutPreparation() : databasePreparation(work));
+        return rollout(work, kind, access, tell,
+                       context.flag(u"--no-databases"_s) ? RolloutPreparation()
+                                                         : databasePreparation(work));
     };
-    const std::optional<Result<RolloutEnd>> asked = runAsked(run, access, arguments, context);
+    const std::optional<Result<RolloutEnd>> asked = runAsked(run, access, context);
     if (!asked)
         return;
     const Result<RolloutEnd> &end = *asked;

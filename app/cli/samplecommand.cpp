@@ -26,27 +26,23 @@ void writeSample(ClusterPlan plan, const QString &folder, CommandContext &contex
         context.printWritten({*zipPath, planPath});
 }
 
-void runSample(const CommandArguments &arguments, CommandContext &context)
+void runSample(CommandContext &context)
 {
-    const QString productId = arguments.text(u"--product"_s);
+    const QString productId = context.text(u"--product"_s);
     const ProductProfile *profile = profileById(productId);
-    if (profile == nullptr) {
-        context.stop(ExitUsage,
-                     {Text::tr("--product: \"%1\" is not supported; see `das-setup products`")
-                          .arg(productId)});
-        return;
-    }
-    const QString name = arguments.text(u"--pattern"_s);
+    if (profile == nullptr)
+        return context.stop(
+            ExitUsage, {Text::tr("--product: \"%1\" is not supported; see `das-setup products`")
+                            .arg(productId)});
+    const QString name = context.text(u"--pattern"_s);
     const std::optional<Pattern> pattern =
         name.isEmpty() ? profile->patterns.first() : patternNamed(name);
-    if (!pattern) {
-        context.stop(
+    if (!pattern)
+        return context.stop(
             ExitUsage,
             {Text::tr(
                  "--pattern: unknown pattern \"%1\"; use fully-distributed, minimum-ha or custom")
                  .arg(name)});
-        return;
-    }
     if (!profile->patterns.contains(*pattern)) {
         QStringList names;
         for (const Pattern other : profile->patterns)
@@ -56,16 +52,13 @@ void runSample(const CommandArguments &arguments, CommandContext &context)
         return;
     }
     const ClusterPlan plan = samplePlan(*pattern, productId);
-    if (arguments.text(u"--out"_s).isEmpty()) {
-        context.printJson(planToJson(plan));
-        return;
-    }
-    if (productId != kSamplePackProduct) {
-        context.stop(ExitUsage, {Text::tr("--out: the sample pack is always %1; remove --product")
-                                     .arg(kSamplePackProduct)});
-        return;
-    }
-    writeSample(plan, arguments.text(u"--out"_s), context);
+    if (context.text(u"--out"_s).isEmpty())
+        return context.printJson(planToJson(plan));
+    if (productId != kSamplePackProduct)
+        return context.stop(ExitUsage,
+                            {Text::tr("--out: the sample pack is always %1; remove --product")
+                                 .arg(kSamplePackProduct)});
+    writeSample(plan, context.text(u"--out"_s), context);
 }
 
 } // namespace

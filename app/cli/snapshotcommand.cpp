@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-void printSnapshotScript(const CommandArguments & /*arguments*/, CommandContext &context)
+void printSnapshotScript(CommandContext &context)
 {
     context.streams.out << snapshotScript(builtInProfiles()).toStdString();
 }

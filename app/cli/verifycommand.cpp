@@ -79,30 +79,26 @@ QJsonObject objectOf(const NodeVerdict &verdict)
             {u"warnings"_s, others}};
 }
 
-void report(const QList<NodeVerdict> &verdicts, bool asJson, CommandContext &context)
+void report(const QList<NodeVerdict> &verdicts, CommandContext &context)
 {
-    QJsonArray array;
     for (const NodeVerdict &verdict : verdicts) {
-        if (asJson) {
-            array.append(objectOf(verdict));
+        context.printItem(lineOf(verdict), objectOf(verdict));
+        if (context.wantsJson())
             continue;
-        }
-        context.print(lineOf(verdict));
         for (const Issue &issue : verdict.issues)
             context.message(lineOf(issue, verdict.node));
     }
-    if (asJson)
-        context.printJson(array);
+    context.endItems();
 }
 
-void runVerify(const CommandArguments &arguments, CommandContext &context)
+void runVerify(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(arguments.text(u"PLAN"_s), context);
+    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
     if (!loaded)
         return;
     if (loaded->plan.nodes.isEmpty())
         return context.stop(ExitUsage, {Text::tr("the plan has no nodes"), loaded->file});
-    const Result<FilesByNode> given = givenLogs(arguments.list(u"--logs"_s), *loaded);
+    const Result<FilesByNode> given = givenLogs(context.list(u"--logs"_s), *loaded);
     if (!given)
         return context.stop(ExitUsage, given.error());
 
@@ -110,7 +106,7 @@ void runVerify(const CommandArguments &arguments, CommandContext &context)
     for (const NodePlan &node : loaded->plan.nodes)
         nodes.append(evidenceOf(node, *loaded->profile, given->value(node.id), context));
     const QList<NodeVerdict> verdicts = judgeCluster(*loaded->profile, loaded->plan, nodes);
-    report(verdicts, arguments.flag(u"--json"_s), context);
+    report(verdicts, context);
 
     const auto hasLog = [](const NodeLogResult &node) { return node.facts.has_value(); };
     if (std::ranges::none_of(nodes, hasLog))

@@ -126,20 +126,13 @@ QStringList ruleIds()
     return ids;
 }
 
-QList<RuleFact> ruleFacts()
-{
-    QList<RuleFact> facts;
-    for (const std::span<const Rule> table : ruleTables())
-        for (const Rule &rule : table)
-            facts.append({QLatin1StringView(rule.id), productFact(QString::fromLatin1(rule.fact))});
-    return facts;
-}
-
 const ProductFact *factBehind(const QString &ruleId)
 {
-    const QList<RuleFact> facts = ruleFacts();
-    const auto found = std::ranges::find(facts, ruleId, &RuleFact::ruleId);
-    return found == facts.end() ? nullptr : found->fact;
+    for (const std::span<const Rule> table : ruleTables())
+        for (const Rule &rule : table)
+            if (ruleId == QLatin1StringView(rule.id))
+                return productFact(QString::fromLatin1(rule.fact));
+    return nullptr;
 }
 
 } // namespace das

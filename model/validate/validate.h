@@ -20,7 +20,7 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
 /// Whether the rule speaks of what lies in a pack or a home.
 bool isPackRule(const QString &ruleId);
 
-/// The ids of all rules, for tests.
+/// The ids of all rules, in the order in which they run.
 QStringList ruleIds();
 
 } // namespace das

@@ -1,6 +1,7 @@
 #include "profile/productfacts.h"
 #include "support/stock.h"
 #include "validate/rulefacts.h"
+#include "validate/validate.h"
 
 #include <QDirIterator>
 #include <QFile>
@@ -74,8 +75,8 @@ private slots:
 
     void each_rule_has_its_fact()
     {
-        for (const RuleFact &rule : ruleFacts())
-            QVERIFY2(rule.fact != nullptr, qPrintable(rule.ruleId));
+        for (const QString &id : ruleIds())
+            QVERIFY2(factBehind(id) != nullptr, qPrintable(id));
         QCOMPARE(factBehind(u"cluster.receiver.too-many"_s)->title, u"Two receivers"_s);
         QCOMPARE(factBehind(u"cluster.receiver"_s), nullptr);
     }
