@@ -8,17 +8,16 @@ namespace {
 
 void runAnsible(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded || !isSound(*loaded, context))
+    const std::optional<ClusterWork> work = loadSoundPlan(context);
+    if (!work)
         return;
-    if (const Result<> fits = checkRollout(loaded->plan); !fits)
+    if (const Result<> fits = checkRollout(work->plan); !fits)
         return context.stop(ExitUsage, fits.error());
-    const ClusterWork work = loaded->work({});
-    const std::optional<PackSurveys> packs = surveyPacks(startsOfBundles(work), *loaded, context);
+    const std::optional<PackSurveys> packs = surveyPacks(startsOfBundles(*work), *work, context);
     if (!packs)
         return;
-    warnOfPacks(*loaded, *packs, context);
-    const Result<WrittenExport> written = writeAnsible(work, context.text(u"--out"_s));
+    warnOfPacks(*work, *packs, context);
+    const Result<WrittenExport> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
         return context.stop(ExitFailure, written.error());
     context.printWritten(written->paths, written->notes);

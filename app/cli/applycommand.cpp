@@ -15,23 +15,23 @@ namespace das {
 namespace {
 
 /// The nodes to write: the one that --node names, or all; each has a home.
-Result<QList<NodePlan>> chosenNodes(const LoadedPlan &loaded, const QString &only)
+Result<QList<NodePlan>> chosenNodes(const ClusterWork &work, const QString &only)
 {
     QList<NodePlan> nodes;
-    for (const NodePlan &node : loaded.plan.nodes) {
+    for (const NodePlan &node : work.plan.nodes) {
         if (!only.isEmpty() && node.id != only)
             continue;
         if (node.home.isEmpty())
             return fail(Text::tr("the installation folder of %1 is missing; add its \"home\" to "
                                  "the plan, or create bundles")
                             .arg(node.id),
-                        loaded.file);
+                        work.planFile);
         nodes.append(node);
     }
     if (nodes.isEmpty())
         return fail(only.isEmpty() ? Text::tr("the plan has no nodes")
                                    : Text::tr("node \"%1\" is not in the plan").arg(only),
-                    loaded.file);
+                    work.planFile);
     return nodes;
 }
 
@@ -82,36 +82,33 @@ bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &cont
 
 void runApply(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded || !isSound(*loaded, context))
+    std::optional<ClusterWork> work = loadSoundPlan(context);
+    if (!work)
         return;
-    const Result<QList<NodePlan>> nodes = chosenNodes(*loaded, context.text(u"--node"_s));
+    const Result<QList<NodePlan>> nodes = chosenNodes(*work, context.text(u"--node"_s));
     if (!nodes)
         return context.stop(ExitUsage, nodes.error());
     QList<NodeStart> starts;
     for (const NodePlan &node : *nodes)
         starts.append({node, node.home});
-    const Result<Secrets> secrets =
-        readPlanSecrets(context.text(u"--secrets"_s), loaded->plan,
-                        haveOwnPasswords(starts, *loaded->profile), context);
-    if (!secrets)
-        return context.stop(ExitUsage, secrets.error());
+    if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
+        return;
     if (!recover(*nodes, context))
         return;
-    std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
+    std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
     if (!packs)
         return;
-    const Result<QList<HomeChanges>> homes = changesOf(starts, loaded->work(*secrets), context);
+    const Result<QList<HomeChanges>> homes = changesOf(starts, *work, context);
     if (!homes)
         return context.stop(ExitFailure, homes.error());
     for (const HomeChanges &home : *homes) {
         if (home.files.isEmpty())
             packs->homes.remove(home.home); // nothing is written there
     }
-    warnOfPacks(*loaded, *packs, context);
+    warnOfPacks(*work, *packs, context);
     if (!isConfirmed(*packs, context.flag(u"--yes"_s), context))
         return;
-    const Result<QList<AppliedHome>> applied = applyToHomes(*homes, planToJson(loaded->plan));
+    const Result<QList<AppliedHome>> applied = applyToHomes(*homes, planToJson(work->plan));
     if (!applied)
         return context.stop(applied.error());
     for (const AppliedHome &home : *applied) {

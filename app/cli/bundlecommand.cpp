@@ -41,32 +41,27 @@ Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interrupti
 
 void runBundle(CommandContext &context)
 {
-    std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded || !isSound(*loaded, context))
+    std::optional<ClusterWork> work = loadSoundPlan(context);
+    if (!work)
         return;
-    const QString source = loaded->resolved(loaded->plan.source);
     const bool isFull = context.flag(u"--full"_s);
-    if (const Result<> usable = isFull ? checkIsNoFolder(source) : Result<>(); !usable)
+    if (const Result<> usable = isFull ? checkIsNoFolder(work->source) : Result<>(); !usable)
         return context.stop(ExitUsage, usable.error());
-    const QList<NodeStart> starts = startsOfBundles(loaded->work({}));
-    const Result<Secrets> secrets =
-        readPlanSecrets(context.text(u"--secrets"_s), loaded->plan,
-                        haveOwnPasswords(starts, *loaded->profile), context);
-    if (!secrets)
-        return context.stop(ExitUsage, secrets.error());
-    const std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
+    const QList<NodeStart> starts = startsOfBundles(*work);
+    if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
+        return;
+    const std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
     if (!packs)
         return;
     const Interruption interruption;
     if (context.flag(u"--fetch-jars"_s)) {
-        if (const Result<> fetched = fetchJars(loaded->plan, *packs, interruption, context);
-            !fetched)
+        if (const Result<> fetched = fetchJars(work->plan, *packs, interruption, context); !fetched)
             return context.stop(ExitFailure, fetched.error());
     }
-    warnOfPacks(*loaded, *packs, context);
+    warnOfPacks(*work, *packs, context);
     const auto shouldContinue = [&](int /*done*/) { return !interruption.isAsked(); };
     const Result<WrittenExport> written =
-        writeBundles(loaded->work(*secrets), context.text(u"--out"_s), shouldContinue,
+        writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      isFull ? BundleKind::WholePack : BundleKind::ChangedFiles);
     if (!written && interruption.isAsked())
         return context.stop(ExitFailure, written.error());

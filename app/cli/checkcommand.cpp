@@ -10,18 +10,18 @@ namespace {
 
 void runCheck(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadPlan(context.planFile(), context);
-    if (!loaded)
+    const std::optional<ClusterWork> work = loadPlan(context.planFile(), context);
+    if (!work)
         return;
-    const QString source = loaded->resolved(loaded->plan.source);
+    const QString &source = work->source;
     JarPlaces places{{}, source, {}};
-    for (const NodePlan &node : loaded->plan.nodes)
+    for (const NodePlan &node : work->plan.nodes)
         places.homes.append(node.files());
-    for (const QString &jar : jarsOf(loaded->plan))
+    for (const QString &jar : jarsOf(work->plan))
         places.named.insert(jar, jar);
-    const PackSurveys packs{surveyPackAt(source, loaded->plan.product),
-                            surveyHomes(places.homes, loaded->plan.product), surveyJars(places)};
-    const QList<Issue> issues = validate(loaded->plan, loaded->profile, packs);
+    const PackSurveys packs{surveyPackAt(source, work->plan.product),
+                            surveyHomes(places.homes, work->plan.product), surveyJars(places)};
+    const QList<Issue> issues = validate(work->plan, work->profile, packs);
     for (const Issue &issue : issues)
         context.printItem(lineOf(issue), objectOf(issue));
     context.endItems();

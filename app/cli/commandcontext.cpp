@@ -102,76 +102,66 @@ void CommandContext::stop(const Error &error)
     stop(error.file.isEmpty() ? ExitUsage : ExitFailure, error);
 }
 
-QString LoadedPlan::resolved(const QString &path) const
+std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context)
 {
-    return path.isEmpty() ? path
-                          : QDir::cleanPath(QFileInfo(file).absoluteDir().absoluteFilePath(path));
-}
-
-ClusterWork LoadedPlan::work(const Secrets &secrets) const
-{
-    return {plan, secrets, resolved(plan.source), profile, file};
-}
-
-std::optional<LoadedPlan> loadPlan(const QString &file, CommandContext &context)
-{
-    const Result<QByteArray> bytes = readFile(file);
-    if (!bytes) {
-        context.stop(ExitUsage, bytes.error());
-        return std::nullopt;
-    }
-    Result<ClusterPlan> plan = planFromJson(*bytes, file);
+    Result<ClusterPlan> plan = readFile(file).and_then(
+        [&file](const QByteArray &bytes) { return planFromJson(bytes, file); });
     if (!plan) {
         context.stop(ExitUsage, plan.error());
         return std::nullopt;
     }
-    LoadedPlan loaded{std::move(*plan), file, nullptr};
-    loaded.profile = profileById(loaded.plan.product);
-    for (DatabaseConnection &connection : loaded.plan.connections)
-        connection.driverJar = loaded.resolved(connection.driverJar);
-    for (QString &jar : loaded.plan.deploymentSync.clientJars)
-        jar = loaded.resolved(jar);
-    for (NodePlan &node : loaded.plan.nodes)
-        node.snapshot = loaded.resolved(node.snapshot);
-    return loaded;
+    const QDir folder = QFileInfo(file).absoluteDir();
+    const auto resolved = [&folder](const QString &path) {
+        return path.isEmpty() ? path : QDir::cleanPath(folder.absoluteFilePath(path));
+    };
+    for (DatabaseConnection &connection : plan->connections)
+        connection.driverJar = resolved(connection.driverJar);
+    for (QString &jar : plan->deploymentSync.clientJars)
+        jar = resolved(jar);
+    for (NodePlan &node : plan->nodes)
+        node.snapshot = resolved(node.snapshot);
+    return ClusterWork{*plan, {}, resolved(plan->source), profileById(plan->product), file};
 }
 
-std::optional<LoadedPlan> loadKnownPlan(const QString &file, CommandContext &context)
+std::optional<ClusterWork> loadKnownPlan(const QString &file, CommandContext &context)
 {
-    std::optional<LoadedPlan> loaded = loadPlan(file, context);
-    if (loaded && loaded->profile == nullptr) {
+    std::optional<ClusterWork> work = loadPlan(file, context);
+    if (work && work->profile == nullptr) {
         const QString text = Text::tr("product: \"%1\" is not supported; see `das-setup products`");
-        context.stop(ExitUsage, {text.arg(loaded->plan.product), file});
+        context.stop(ExitUsage, {text.arg(work->plan.product), file});
         return std::nullopt;
     }
-    return loaded;
+    return work;
 }
 
-bool isSound(const LoadedPlan &loaded, CommandContext &context)
+std::optional<ClusterWork> loadSoundPlan(CommandContext &context)
 {
-    for (const Issue &issue : validate(loaded.plan, loaded.profile)) {
+    const std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    if (!work)
+        return work;
+    for (const Issue &issue : validate(work->plan, work->profile)) {
         if (issue.severity != Severity::Error)
             continue;
-        context.stop(ExitUsage, {u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id,
-                                                          issue.fix.label),
-                                 loaded.file});
+        const QString text =
+            u"%1: %2 (%3: %4)"_s.arg(issue.where, issue.message, issue.id, issue.fix.label);
+        context.stop(ExitUsage, {text, work->planFile});
     }
-    return context.exitCode == ExitDone;
+    return context.exitCode == ExitDone ? work : std::nullopt;
 }
 
-std::unique_ptr<PackSource> openPackOf(const LoadedPlan &loaded, const QString &path,
+std::unique_ptr<PackSource> openPackOf(const ClusterWork &work, const QString &path,
                                        CommandContext &context)
 {
     if (path.isEmpty()) {
         context.stop(
             ExitUsage,
             {Text::tr("source: enter the product pack: the zip from WSO2, or its unpacked folder"),
-             loaded.file});
+             work.planFile});
         return nullptr;
     }
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
     const Result<std::optional<Error>> refusal =
-        pack.and_then([&](const auto &opened) { return refusalOf(*opened, *loaded.profile); });
+        pack.and_then([&](const auto &opened) { return refusalOf(*opened, *work.profile); });
     if (!refusal)
         context.stop(ExitFailure, refusal.error());
     else if (*refusal)
@@ -181,24 +171,23 @@ std::unique_ptr<PackSource> openPackOf(const LoadedPlan &loaded, const QString &
     return nullptr;
 }
 
-std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const LoadedPlan &loaded,
+std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const ClusterWork &work,
                                        CommandContext &context)
 {
-    const QString source = loaded.resolved(loaded.plan.source);
     PackSurveys packs;
     PackReads reads;
     PackSurvey survey;
     for (const auto &[node, path] : starts) {
-        const bool isSource = path == source && path != node.files();
+        const bool isSource = path == work.source && path != node.files();
         if (isSource ? packs.source.has_value() : packs.homes.contains(path))
             continue;
-        const std::unique_ptr<PackSource> pack = openPackOf(loaded, path, context);
+        const std::unique_ptr<PackSource> pack = openPackOf(work, path, context);
         if (!pack)
             return std::nullopt;
         if (reads.turnTo(*pack))
-            survey.isRunning = runningServer(*pack, *loaded.profile) != 0;
+            survey.isRunning = runningServer(*pack, *work.profile) != 0;
         else
-            survey = surveyPack(reads, *loaded.profile);
+            survey = surveyPack(reads, *work.profile);
         if (isSource)
             packs.source = survey;
         else
@@ -206,15 +195,15 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Loa
     }
     // A node from the pack takes the membership from its own folder.
     for (const auto &[node, path] : starts) {
-        if (loaded.plan.cluster.membership == Membership::Keep && path == source)
-            packs.homes.insert(surveyHomes({node.home}, loaded.plan.product));
+        if (work.plan.cluster.membership == Membership::Keep && path == work.source)
+            packs.homes.insert(surveyHomes({node.home}, work.plan.product));
     }
     return packs;
 }
 
-void warnOfPacks(const LoadedPlan &loaded, const PackSurveys &packs, const CommandContext &context)
+void warnOfPacks(const ClusterWork &work, const PackSurveys &packs, const CommandContext &context)
 {
-    for (const Issue &issue : validate(loaded.plan, loaded.profile, packs)) {
+    for (const Issue &issue : validate(work.plan, work.profile, packs)) {
         if (isPackRule(issue.id) && issue.severity == Severity::Warning)
             context.message(lineOf(issue));
     }

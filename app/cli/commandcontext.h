@@ -53,39 +53,28 @@ struct CommandContext {
     void stop(const Error &error);
 };
 
-/// A plan file that was read, with what it points at. The paths of jars and snapshots are absolute.
-struct LoadedPlan {
-    ClusterPlan plan;
-    QString file;
-    const ProductProfile *profile = nullptr; ///< nullptr: a product nobody knows
-
-    /// `path` of the plan, made absolute against the plan file's folder.
-    QString resolved(const QString &path) const;
-    ClusterWork work(const Secrets &secrets) const;
-};
-
-/// Reads the plan; on failure says why, leaves ExitUsage and returns nothing.
-std::optional<LoadedPlan> loadPlan(const QString &file, CommandContext &context);
+/// Reads the plan, without passwords; its profile is nullptr for a product nobody knows. On failure
+/// says why, leaves ExitUsage and returns nothing.
+std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context);
 
 /// As loadPlan(), for verbs that need a known product.
-std::optional<LoadedPlan> loadKnownPlan(const QString &file, CommandContext &context);
+std::optional<ClusterWork> loadKnownPlan(const QString &file, CommandContext &context);
 
-/// Whether no rule finds an error in the plan; else says what to do about each, and leaves
-/// ExitUsage.
-bool isSound(const LoadedPlan &loaded, CommandContext &context);
+/// As loadKnownPlan(), for verbs that write: says what to do about each error that a rule finds.
+std::optional<ClusterWork> loadSoundPlan(CommandContext &context);
 
 /// Opens the pack or home at `path`, which is empty where the plan names no source. One that is not
 /// of the plan's product leaves ExitUsage, one that cannot be read ExitFailure; both return
 /// nullptr.
-std::unique_ptr<PackSource> openPackOf(const LoadedPlan &loaded, const QString &path,
+std::unique_ptr<PackSource> openPackOf(const ClusterWork &work, const QString &path,
                                        CommandContext &context);
 
 /// What lies in the packs and homes that the nodes start from. On failure as openPackOf().
-std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const LoadedPlan &loaded,
+std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const ClusterWork &work,
                                        CommandContext &context);
 
 /// Says on err what the packs hold that a cluster should not have.
-void warnOfPacks(const LoadedPlan &loaded, const PackSurveys &packs, const CommandContext &context);
+void warnOfPacks(const ClusterWork &work, const PackSurveys &packs, const CommandContext &context);
 
 /// "warning  pack.node-id  source  MESSAGE. FIX", behind "FILE:LINE: " where a line shows it.
 QString lineOf(const Issue &issue);

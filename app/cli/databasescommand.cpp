@@ -39,55 +39,51 @@ void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
 }
 
 /// The SQL for the other servers, and what their administrators do with it.
-void printForAdministrators(const LoadedPlan &loaded, const Services &services,
+void printForAdministrators(const ClusterWork &work, const Services &services,
                             const CommandContext &context)
 {
-    for (const ClusterPlan &server : administeredServers(loaded.plan, services)) {
+    for (const ClusterPlan &server : administeredServers(work.plan, services)) {
         const DatabaseConnection &connection = server.connection();
-        const QString file = databasesFile(loaded.plan, connection);
+        const QString file = databasesFile(work.plan, connection);
         context.message(
             Text::tr("%1 on %2: the administrator must save the SQL below as %3 and run: %4")
                 .arg(connection.type->title, connection.host, file,
                      createDatabasesCommand(server, file).trimmed()));
         context.message(Text::tr("To create the tables as well, run %1 of `das-setup bundle`")
                             .arg(kDatabasesScript));
-        context.printText(createDatabasesSql(*loaded.profile, server));
+        context.printText(createDatabasesSql(*work.profile, server));
     }
 }
 
-void createDatabases(const LoadedPlan &loaded, const QString &secretsFile, bool withTables,
-                     CommandContext &context)
+void createDatabases(ClusterWork &work, CommandContext &context)
 {
     const Result<const Services *> &plugin = services();
     if (!plugin)
         return context.stop(ExitFailure, plugin.error());
-    const Result<Secrets> secrets =
-        readSecrets(secretsFile, passwordsToCreate(loaded.plan, **plugin), loaded.plan, context);
-    if (!secrets)
-        return context.stop(ExitUsage, secrets.error());
-    const ClusterWork work = loaded.work(*secrets);
+    if (!addSecrets(work, passwordsToCreate(work.plan, **plugin), context))
+        return;
     const Result<PreparedDatabases> done =
-        withTables ? prepareDatabases(work)
-                   : (*plugin)
-                         ->createDatabases({work.plan, work.profile, *secrets}, kProbeBudget, {})
-                         .map([](const QStringList &created) {
-                             return PreparedDatabases{created, {}};
-                         });
+        context.flag(u"--tables"_s)
+            ? prepareDatabases(work)
+            : (*plugin)
+                  ->createDatabases({work.plan, work.profile, work.secrets}, kProbeBudget, {})
+                  .map([](const QStringList &created) {
+                      return PreparedDatabases{created, {}};
+                  });
     if (!done)
         return context.stop(ExitFailure, done.error());
-    printDatabases(loaded.plan, *done, **plugin, context);
-    printForAdministrators(loaded, **plugin, context);
+    printDatabases(work.plan, *done, **plugin, context);
+    printForAdministrators(work, **plugin, context);
 }
 
 void runDatabases(CommandContext &context)
 {
-    const auto loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded)
+    std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    if (!work)
         return;
     if (context.flag(u"--create"_s))
-        return createDatabases(*loaded, context.text(u"--secrets"_s), context.flag(u"--tables"_s),
-                               context);
-    context.printText(createDatabasesSql(*loaded->profile, loaded->plan));
+        return createDatabases(*work, context);
+    context.printText(createDatabasesSql(*work->profile, work->plan));
 }
 
 } // namespace

@@ -14,17 +14,15 @@ namespace {
 void drawDiagram(CommandContext &context)
 {
     const QString file = context.planFile();
-    const std::optional<LoadedPlan> loaded = loadPlan(file, context);
-    if (!loaded)
+    const std::optional<ClusterWork> work = loadPlan(file, context);
+    if (!work)
         return;
-    const TopologyState state =
-        topologyState(loaded->plan, validate(loaded->plan, loaded->profile));
+    const TopologyState state = topologyState(work->plan, validate(work->plan, work->profile));
     const QString name = QFileInfo(file).completeBaseName();
-    const QByteArray svg =
-        context.flag(u"--slide"_s)
-            ? topologyFigure(layoutSlide(name, loaded->plan, loaded->profile, {}))
-            : topologySvg(layoutTopology(loaded->plan, loaded->profile, state),
-                          svgTitle(name, loaded->plan, loaded->profile, {}));
+    const QByteArray svg = context.flag(u"--slide"_s)
+                               ? topologyFigure(layoutSlide(name, work->plan, work->profile, {}))
+                               : topologySvg(layoutTopology(work->plan, work->profile, state),
+                                             svgTitle(name, work->plan, work->profile, {}));
     context.write(context.text(u"--out"_s), svg);
 }
 

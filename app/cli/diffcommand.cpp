@@ -67,7 +67,7 @@ void showSides(const QList<NodePlan> &nodes, CommandContext &context)
 
 void showDifferences(const QString &otherFile, const ClusterPlan &plan, CommandContext &context)
 {
-    const std::optional<LoadedPlan> other = loadKnownPlan(otherFile, context);
+    const std::optional<ClusterWork> other = loadKnownPlan(otherFile, context);
     if (!other)
         return;
     for (const auto &[where, from, to] : differencesOf(other->plan, plan)) {
@@ -78,9 +78,9 @@ void showDifferences(const QString &otherFile, const ClusterPlan &plan, CommandC
     context.endItems();
 }
 
-QList<NodePlan> nodesNamed(const LoadedPlan &loaded, const QString &only)
+QList<NodePlan> nodesNamed(const ClusterWork &work, const QString &only)
 {
-    QList<NodePlan> nodes = loaded.plan.nodes;
+    QList<NodePlan> nodes = work.plan.nodes;
     if (!only.isEmpty())
         nodes.removeIf([&only](const NodePlan &node) { return node.id != only; });
     return nodes;
@@ -88,32 +88,31 @@ QList<NodePlan> nodesNamed(const LoadedPlan &loaded, const QString &only)
 
 void runDiff(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded)
+    std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    if (!work)
         return;
     if (const QString other = context.text(u"--against"_s); !other.isEmpty())
-        return showDifferences(other, loaded->plan, context);
+        return showDifferences(other, work->plan, context);
     const QString only = context.text(u"--node"_s);
-    if (!only.isEmpty() && loaded->plan.node(only) == nullptr) {
+    if (!only.isEmpty() && work->plan.node(only) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
-        return context.stop(ExitUsage, {text.arg(only), loaded->file});
+        return context.stop(ExitUsage, {text.arg(only), work->planFile});
     }
     if (context.flag(u"--sides"_s))
-        return showSides(nodesNamed(*loaded, only), context);
-    ClusterWork work = asPreview(loaded->work({}));
-    QList<NodeStart> starts = startsAsTheyAre(work);
+        return showSides(nodesNamed(*work, only), context);
+    ClusterWork preview = asPreview(*work);
+    QList<NodeStart> starts = startsAsTheyAre(preview);
     if (!only.isEmpty())
         starts.removeIf([&only](const NodeStart &start) { return start.node.id != only; });
-    const std::optional<PackSurveys> packs = surveyPacks(starts, *loaded, context);
+    const std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
     if (!packs)
         return;
     // Who has only the originals is a reviewer, and has no passwords either.
-    const bool needsNone = isSnapshotFile(work.source) || haveOwnPasswords(starts, *work.profile);
-    const Result<Secrets> secrets =
-        readPlanSecrets(context.text(u"--secrets"_s), loaded->plan, needsNone, context);
-    if (!secrets)
-        return context.stop(ExitUsage, secrets.error());
-    work.secrets = *secrets;
+    const bool needsNone =
+        isSnapshotFile(preview.source) || haveOwnPasswords(starts, *work->profile);
+    if (!addPlanSecrets(*work, needsNone, context))
+        return;
+    preview.secrets = work->secrets;
     const auto show = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         for (qsizetype i = 0; i < diffs.size(); ++i) {
             if (context.wantsJson())
@@ -135,9 +134,9 @@ void runDiff(CommandContext &context)
             return [&show, node, diffs] { show(node, diffs); };
         };
     };
-    if (const Result<> done = forEachNode(work, starts, newTask); !done)
+    if (const Result<> done = forEachNode(preview, starts, newTask); !done)
         return context.stop(done.error());
-    warnOfPacks(*loaded, *packs, context);
+    warnOfPacks(*work, *packs, context);
     context.endItems();
 }
 

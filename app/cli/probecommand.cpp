@@ -109,14 +109,10 @@ void runProbe(CommandContext &context)
     const Result<std::chrono::milliseconds> budget = budgetOf(context.text(u"--timeout"_s));
     if (!budget)
         return context.stop(ExitUsage, budget.error());
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded)
+    std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    if (!work || !addSecrets(*work, secretsNeeded(work->plan, *only), context))
         return;
-    const Result<Secrets> secrets = readSecrets(
-        context.text(u"--secrets"_s), secretsNeeded(loaded->plan, *only), loaded->plan, context);
-    if (!secrets)
-        return context.stop(ExitUsage, secrets.error());
-    runTasks((*plugin)->tasks({loaded->plan, loaded->profile, *secrets}, *only), *budget, context);
+    runTasks((*plugin)->tasks({work->plan, work->profile, work->secrets}, *only), *budget, context);
 }
 
 } // namespace

@@ -14,16 +14,15 @@ namespace {
 void writeReport(CommandContext &context)
 {
     const QString file = context.planFile();
-    const std::optional<LoadedPlan> loaded = loadPlan(file, context);
-    if (!loaded)
+    const std::optional<ClusterWork> work = loadPlan(file, context);
+    if (!work)
         return;
     const QString date =
         QLocale::c().toString(QDateTime::currentDateTime(), u"d MMMM yyyy, HH:mm"_s);
-    context.write(
-        context.text(u"--out"_s),
-        clusterReport(loaded->profile, loaded->plan,
-                      {QFileInfo(file).completeBaseName(), date, writtenTable(loaded->plan),
-                       topologyState(loaded->plan, validate(loaded->plan, loaded->profile))}));
+    context.write(context.text(u"--out"_s),
+                  clusterReport(work->profile, work->plan,
+                                {QFileInfo(file).completeBaseName(), date, writtenTable(work->plan),
+                                 topologyState(work->plan, validate(work->plan, work->profile))}));
 }
 
 } // namespace

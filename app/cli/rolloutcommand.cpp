@@ -1,4 +1,3 @@
-#include "change/computechanges.h"
 #include "cli/commands.h"
 #include "cli/interruption.h"
 #include "cli/secretsource.h"
@@ -172,33 +171,26 @@ void printNodes(const QList<NodeProgress> &nodes, RolloutKind kind, const Comman
 
 void runRollout(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded || !isSound(*loaded, context))
+    std::optional<ClusterWork> work = loadSoundPlan(context);
+    if (!work)
         return;
-    if (const Result<> fits = checkRollout(loaded->plan); !fits)
+    if (const Result<> fits = checkRollout(work->plan); !fits)
         return context.stop(ExitUsage, fits.error());
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return context.stop(ExitUsage, ansible.error());
-    if (const QString source = loaded->resolved(loaded->plan.source);
-        !source.isEmpty() && !openPackOf(*loaded, source, context))
+    if (!work->source.isEmpty() && !openPackOf(*work, work->source, context))
         return;
     if (context.flag(u"--back"_s) && context.flag(u"--dry-run"_s))
         return context.stop(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
     const RolloutKind kind = kindOf(context);
-    Secrets secrets;
-    if (kind == RolloutKind::Rollout || kind == RolloutKind::DryRun) {
-        const Result<Secrets> found =
-            readSecrets(context.text(u"--secrets"_s), missingSecrets(loaded->plan, {}),
-                        loaded->plan, context, furtherSecrets(loaded->plan));
-        if (!found)
-            return context.stop(ExitUsage, found.error());
-        secrets = *found;
-    } else if (kind == RolloutKind::PutBack && !context.flag(u"--yes"_s) &&
-               !context.isAgreed(
-                   Text::tr("Restore the files as they were before the last deployment? Servers "
-                            "that it started stop; all others restart."))) {
+    const bool needsSecrets = kind == RolloutKind::Rollout || kind == RolloutKind::DryRun;
+    if (needsSecrets && !addPlanSecrets(*work, false, context))
+        return;
+    if (kind == RolloutKind::PutBack && !context.flag(u"--yes"_s) &&
+        !context.isAgreed(
+            Text::tr("Restore the files as they were before the last deployment? Servers "
+                     "that it started stop; all others restart.")))
         return context.stop(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
-    }
     RolloutAccess access = accessOf(context);
     if (context.flag(u"--yes"_s)) {
         access.pause = RolloutPause::None;
@@ -206,11 +198,10 @@ void runRollout(CommandContext &context)
     }
     const Interruption interruption;
     const ProgressCallback tell = progressPrinter(interruption, context);
-    const ClusterWork work = loaded->work(secrets);
     const auto run = [&] {
-        return rollout(work, kind, access, tell,
+        return rollout(*work, kind, access, tell,
                        context.flag(u"--no-databases"_s) ? RolloutPreparation()
-                                                         : databasePreparation(work));
+                                                         : databasePreparation(*work));
     };
     const std::optional<Result<RolloutEnd>> asked = runAsked(run, access, context);
     if (!asked)

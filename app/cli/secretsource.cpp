@@ -188,12 +188,23 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
     return secrets;
 }
 
-Result<Secrets> readPlanSecrets(const QString &secretsFile, const ClusterPlan &plan,
-                                bool areOptional, const CommandContext &context)
+bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &context,
+                const QStringList &optional)
 {
-    const QStringList usual = missingSecrets(plan, {});
-    return areOptional ? readSecrets(secretsFile, {}, plan, context, usual + furtherSecrets(plan))
-                       : readSecrets(secretsFile, usual, plan, context, furtherSecrets(plan));
+    const Result<Secrets> secrets =
+        readSecrets(context.text(u"--secrets"_s), needed, work.plan, context, optional);
+    if (secrets)
+        work.secrets = *secrets;
+    else
+        context.stop(ExitUsage, secrets.error());
+    return secrets.has_value();
+}
+
+bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context)
+{
+    const QStringList usual = missingSecrets(work.plan, {});
+    return areOptional ? addSecrets(work, {}, context, usual + furtherSecrets(work.plan))
+                       : addSecrets(work, usual, context, furtherSecrets(work.plan));
 }
 
 } // namespace das

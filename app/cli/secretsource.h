@@ -13,9 +13,13 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optional = {});
 
-/// The same of all passwords of a plan. `areOptional`: none is asked for or missed.
-Result<Secrets> readPlanSecrets(const QString &secretsFile, const ClusterPlan &plan,
-                                bool areOptional, const CommandContext &context);
+/// Gives them to `work`, with the file that --secrets names. On failure says why, leaves ExitUsage
+/// and returns false.
+bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &context,
+                const QStringList &optional = {});
+
+/// The same of all passwords of its plan. `areOptional`: none is asked for or missed.
+bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context);
 
 /// Asks for a password on the terminal, without showing it; nothing where nobody can be asked.
 std::optional<QString> promptFor(const QString &name, const CommandContext &context);

@@ -16,21 +16,22 @@ namespace {
 using FilesByNode = QHash<QString, QStringList>;
 
 /// The files that --logs names, each with what was rotated beside it.
-Result<FilesByNode> givenLogs(const QStringList &values, const LoadedPlan &loaded)
+Result<FilesByNode> givenLogs(const QStringList &values, const ClusterWork &work)
 {
     FilesByNode given;
     for (const QString &value : values) {
-        const auto node = std::ranges::find_if(loaded.plan.nodes, [&value](const NodePlan &any) {
+        const auto node = std::ranges::find_if(work.plan.nodes, [&value](const NodePlan &any) {
             return value.startsWith(any.id + u'=');
         });
-        if (node == loaded.plan.nodes.end())
+        if (node == work.plan.nodes.end())
             return fail(
                 Text::tr("--logs: \"%1\" is not valid; use NODE=FILE with a node of the plan")
                     .arg(value),
-                loaded.file);
+                work.planFile);
         const QString file = value.mid(node->id.size() + 1);
         if (file.isEmpty())
-            return fail(Text::tr("--logs: the file is missing in \"%1\"").arg(value), loaded.file);
+            return fail(Text::tr("--logs: the file is missing in \"%1\"").arg(value),
+                        work.planFile);
         const QStringList files = logFilesOf(file);
         given[node->id] += files.isEmpty() ? QStringList{file} : files;
         given[node->id].removeDuplicates();
@@ -93,19 +94,19 @@ void report(const QList<NodeVerdict> &verdicts, CommandContext &context)
 
 void runVerify(CommandContext &context)
 {
-    const std::optional<LoadedPlan> loaded = loadKnownPlan(context.planFile(), context);
-    if (!loaded)
+    const std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    if (!work)
         return;
-    if (loaded->plan.nodes.isEmpty())
-        return context.stop(ExitUsage, {Text::tr("the plan has no nodes"), loaded->file});
-    const Result<FilesByNode> given = givenLogs(context.list(u"--logs"_s), *loaded);
+    if (work->plan.nodes.isEmpty())
+        return context.stop(ExitUsage, {Text::tr("the plan has no nodes"), work->planFile});
+    const Result<FilesByNode> given = givenLogs(context.list(u"--logs"_s), *work);
     if (!given)
         return context.stop(ExitUsage, given.error());
 
     QList<NodeLogResult> nodes;
-    for (const NodePlan &node : loaded->plan.nodes)
-        nodes.append(evidenceOf(node, *loaded->profile, given->value(node.id), context));
-    const QList<NodeVerdict> verdicts = judgeCluster(*loaded->profile, loaded->plan, nodes);
+    for (const NodePlan &node : work->plan.nodes)
+        nodes.append(evidenceOf(node, *work->profile, given->value(node.id), context));
+    const QList<NodeVerdict> verdicts = judgeCluster(*work->profile, work->plan, nodes);
     report(verdicts, context);
 
     const auto hasLog = [](const NodeLogResult &node) { return node.facts.has_value(); };
