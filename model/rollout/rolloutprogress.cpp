@@ -93,9 +93,9 @@ void explainByLog(NodeProgress &node)
         node.said = found->known->translatedMeaning();
         node.remedy = found->known->translatedFix();
     } else if (!facts.waitingTasks.isEmpty()) { // it got past the errors before that
-        const Judgement held = waitsForTaskServers(facts);
+        const Issue held = waitsForTaskServers(facts);
         node.said = held.message;
-        node.remedy = held.fix;
+        node.remedy = held.fix.label;
     } else if (facts.others.count > 0) {
         node.said = facts.others.text();
     }

@@ -66,9 +66,11 @@ QString stateOf(const VerdictInput &c)
     return parts.join(u", "_s);
 }
 
-NodeVerdict judge(const VerdictInput &c)
+NodeVerdict judge(const ProductProfile &profile, const ClusterPlan &plan,
+                  const QList<NodeLogResult> &nodes, const ClusterLinks &links, qsizetype index)
 {
     NodeVerdict verdict;
+    VerdictInput c{profile, plan, nodes, links, verdict.issues, index};
     verdict.node = c.node().id;
     verdict.state = stateOf(c);
     for (qsizetype other = 0; other < c.nodes.size(); ++other) {
@@ -76,25 +78,44 @@ NodeVerdict judge(const VerdictInput &c)
             (c.links.areJoined(c.index, other) ? verdict.members : verdict.missing)
                 .append(c.plan.nodes[other].id);
     }
-    if (c.hasFacts())
-        addKnownErrors(c.facts(), verdict.issues); // causes stand before what follows from them
+    addKnownErrors(c.facts(), verdict.issues); // causes stand before what follows from them
     for (const std::span<const Check> checks : {memberChecks(), roleChecks()}) {
         for (const Check &check : checks) {
-            for (const Judgement &found : check.judge(c))
-                verdict.issues.append({.id = QString::fromLatin1(check.id),
-                                       .severity = check.severity,
-                                       .message = found.message,
-                                       .fix = {found.fix},
-                                       .place = found.place});
+            c.check = &check;
+            check.judge(c);
         }
     }
-    if (c.hasFacts())
-        addOtherErrors(c.facts(), verdict.issues);
+    addOtherErrors(c.facts(), verdict.issues);
     std::ranges::stable_sort(verdict.issues, std::greater{}, &Issue::severity);
     return verdict;
 }
 
 } // namespace
+
+const LogFacts &VerdictInput::facts() const
+{
+    static const LogFacts none;
+    return nodes[index].facts ? *nodes[index].facts : none;
+}
+
+QStringList VerdictInput::others(const std::function<bool(const VerdictInput &)> &isSo) const
+{
+    QStringList ids;
+    for (qsizetype other = 0; other < nodes.size(); ++other) {
+        if (other != index && isSo(at(other)))
+            ids.append(plan.nodes[other].id);
+    }
+    return ids;
+}
+
+void VerdictInput::add(const Place &place, const QString &message, const QString &fix) const
+{
+    issues.append({.id = QString::fromLatin1(check->id),
+                   .severity = check->severity,
+                   .message = message,
+                   .fix = {fix},
+                   .place = place});
+}
 
 bool NodeVerdict::isFine() const
 {
@@ -109,7 +130,7 @@ QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan
     const ClusterLinks links(plan, nodes);
     QList<NodeVerdict> verdicts;
     for (qsizetype index = 0; index < nodes.size(); ++index)
-        verdicts.append(judge({profile, plan, nodes, links, index}));
+        verdicts.append(judge(profile, plan, nodes, links, index));
     return verdicts;
 }
 

@@ -16,91 +16,81 @@ QString hostPartOf(const QString &address)
     return address.left(address.lastIndexOf(u':'));
 }
 
-Judgements logMissing(const VerdictInput &c)
+void logMissing(const VerdictInput &c)
 {
-    if (c.nodes[c.index].facts)
-        return {};
-    return {{{},
-             Text::tr("Log missing: %1").arg(c.nodes[c.index].problem),
-             Text::tr("Start the node, or choose its log with --logs %1=FILE").arg(c.node().id)}};
+    if (!c.nodes[c.index].facts)
+        c.add({}, Text::tr("Log missing: %1").arg(c.nodes[c.index].problem),
+              Text::tr("Start the node, or choose its log with --logs %1=FILE").arg(c.node().id));
 }
 
-Judgements logEmpty(const VerdictInput &c)
+void logEmpty(const VerdictInput &c)
 {
-    if (!c.nodes[c.index].facts || c.hasFacts())
-        return {};
-    return {{{},
-             Text::tr("The log contains no server messages"),
-             Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
-                 .arg(c.node().id)}};
+    if (c.nodes[c.index].facts && !c.hasFacts())
+        c.add({}, Text::tr("The log contains no server messages"),
+              Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
+                  .arg(c.node().id));
 }
 
-Judgements logCut(const VerdictInput &c)
+void logCut(const VerdictInput &c)
 {
-    if (!c.hasFacts() || c.facts().run.isKnown())
-        return {};
-    return {{c.facts().any.place, Text::tr("The log does not contain the start of the server"),
-             Text::tr("Copy the older wso2carbon.log.YYYY-MM-DD to the same folder")}};
+    if (c.hasFacts() && !c.facts().run.isKnown())
+        c.add(c.facts().any.place, Text::tr("The log does not contain the start of the server"),
+              Text::tr("Copy the older wso2carbon.log.YYYY-MM-DD to the same folder"));
 }
 
-Judgements notStarted(const VerdictInput &c)
+void notStarted(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().run.isKnown() || c.facts().started.isKnown() ||
-        c.facts().stopped.isKnown())
-        return {};
-    if (!c.facts().waitingTasks.isEmpty())
-        return {waitsForTaskServers(c.facts())};
+    if (!c.facts().run.isKnown() || c.facts().started.isKnown() || c.facts().stopped.isKnown())
+        return;
+    if (!c.facts().waitingTasks.isEmpty()) {
+        const Issue held = waitsForTaskServers(c.facts());
+        return c.add(held.place, held.message, held.fix.label);
+    }
     if (c.facts().waitsFor.isKnown())
-        return {{c.facts().waitsFor.place,
-                 Text::tr("The server waits for %1").arg(c.facts().waitsFor.value),
-                 Text::tr("Find the first error above this line")}};
-    return {{c.facts().run.place, Text::tr("The server is still starting"),
-             Text::tr("Wait for \"WSO2 Carbon started in\", then verify again")}};
+        return c.add(c.facts().waitsFor.place,
+                     Text::tr("The server waits for %1").arg(c.facts().waitsFor.value),
+                     Text::tr("Find the first error above this line"));
+    c.add(c.facts().run.place, Text::tr("The server is still starting"),
+          Text::tr("Wait for \"WSO2 Carbon started in\", then verify again"));
 }
 
-Judgements stopped(const VerdictInput &c)
+void stopped(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().stopped.isKnown())
-        return {};
-    return {
-        {c.facts().stopped.place, Text::tr("The server is stopped"), Text::tr("Start it again")}};
+    if (c.facts().stopped.isKnown())
+        c.add(c.facts().stopped.place, Text::tr("The server is stopped"),
+              Text::tr("Start it again"));
 }
 
-Judgements clusteringOff(const VerdictInput &c)
+void clusteringOff(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().clusteringOff.isKnown())
-        return {};
-    return {{c.facts().clusteringOff.place, Text::tr("Clustering is off"), diffHint()}};
+    if (c.facts().clusteringOff.isKnown())
+        c.add(c.facts().clusteringOff.place, Text::tr("Clustering is off"), diffHint());
 }
 
-Judgements otherConfiguration(const VerdictInput &c)
+void otherConfiguration(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().configuration.isKnown() ||
-        c.facts().configuration.value.startsWith("axis2 clustering configuration"_L1))
-        return {};
-    return {{c.facts().configuration.place,
-             Text::tr("Hazelcast uses %1 instead of axis2.xml").arg(c.facts().configuration.value),
-             Text::tr("Remove hazelcast.xml or -Dhazelcast.config")}};
+    if (c.facts().configuration.isKnown() &&
+        !c.facts().configuration.value.startsWith("axis2 clustering configuration"_L1))
+        c.add(c.facts().configuration.place,
+              Text::tr("Hazelcast uses %1 instead of axis2.xml").arg(c.facts().configuration.value),
+              Text::tr("Remove hazelcast.xml or -Dhazelcast.config"));
 }
 
-Judgements otherScheme(const VerdictInput &c)
+void otherScheme(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().scheme.isKnown() || c.facts().scheme.value == "wka"_L1)
-        return {};
-    return {{c.facts().scheme.place,
-             Text::tr("The membership scheme is %1 instead of wka").arg(c.facts().scheme.value),
-             diffHint()}};
+    if (c.facts().scheme.isKnown() && c.facts().scheme.value != "wka"_L1)
+        c.add(c.facts().scheme.place,
+              Text::tr("The membership scheme is %1 instead of wka").arg(c.facts().scheme.value),
+              diffHint());
 }
 
-Judgements otherDomain(const VerdictInput &c)
+void otherDomain(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().domain.isKnown() ||
-        c.facts().domain.value == c.plan.cluster.domain)
-        return {};
-    return {{c.facts().domain.place,
-             Text::tr("The cluster domain is %1 instead of %2")
-                 .arg(c.facts().domain.value, c.plan.cluster.domain),
-             diffHint()}};
+    if (c.facts().domain.isKnown() && c.facts().domain.value != c.plan.cluster.domain)
+        c.add(c.facts().domain.place,
+              Text::tr("The cluster domain is %1 instead of %2")
+                  .arg(c.facts().domain.value, c.plan.cluster.domain),
+              diffHint());
 }
 
 /// A localMemberHost of 127.0.0.1, which the server warns of itself, is advertised with port 0.
@@ -111,46 +101,40 @@ bool isAtLoopback(const VerdictInput &c)
     });
 }
 
-Judgements otherPort(const VerdictInput &c)
+void otherPort(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().localMember.isKnown() || isAtLoopback(c) ||
-        portOf(c.facts().localMember.value) == QString::number(c.node().port))
-        return {};
-    return {{c.facts().localMember.place,
-             Text::tr("Hazelcast uses port %1 instead of %2")
-                 .arg(portOf(c.facts().localMember.value), QString::number(c.node().port)),
-             Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
-                 .arg(c.node().port)}};
+    if (c.facts().localMember.isKnown() && !isAtLoopback(c) &&
+        portOf(c.facts().localMember.value) != QString::number(c.node().port))
+        c.add(c.facts().localMember.place,
+              Text::tr("Hazelcast uses port %1 instead of %2")
+                  .arg(portOf(c.facts().localMember.value), QString::number(c.node().port)),
+              Text::tr("Free port %1, compare axis2.xml with das-setup diff, then restart the node")
+                  .arg(c.node().port));
 }
 
-Judgements otherHost(const VerdictInput &c)
+void otherHost(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().localMember.isKnown())
-        return {};
     const QString host = hostPartOf(c.facts().localMember.value);
-    if (host == c.node().ip || host == c.node().hostName || isAtLoopback(c))
-        return {};
-    return {{c.facts().localMember.place,
-             Text::tr("Hazelcast announces this node at %1 instead of %2").arg(host, c.node().ip),
-             diffHint()}};
+    if (c.facts().localMember.isKnown() && host != c.node().ip && host != c.node().hostName &&
+        !isAtLoopback(c))
+        c.add(c.facts().localMember.place,
+              Text::tr("Hazelcast announces this node at %1 instead of %2").arg(host, c.node().ip),
+              diffHint());
 }
 
-Judgements membersLeft(const VerdictInput &c)
+void membersLeft(const VerdictInput &c)
 {
-    Judgements found;
     for (qsizetype other = 0; other < c.nodes.size(); ++other) {
         const QString &name = c.plan.nodes[other].id;
         const QString fix =
             Text::tr("Open the cluster port in both directions, then restart one of them");
         if (const LogMember *left = c.links.leaving(c.index, other))
-            found.append({left->fact.place,
-                          Text::tr("%1 left the cluster at %2").arg(name, left->fact.time), fix});
+            c.add(left->fact.place,
+                  Text::tr("%1 left the cluster at %2").arg(name, left->fact.time), fix);
         else if (const LogMember *lost = c.links.leaving(other, c.index))
-            found.append({lost->fact.place,
-                          Text::tr("%1 lost the connection at %2").arg(name, lost->fact.time),
-                          fix});
+            c.add(lost->fact.place,
+                  Text::tr("%1 lost the connection at %2").arg(name, lost->fact.time), fix);
     }
-    return found;
 }
 
 /// Whether the log is there and tells of all members: none is told of before the start is over.
@@ -164,53 +148,38 @@ bool tellsOfMembers(const VerdictInput &c)
 /// where both logs would show it.
 QStringList notJoined(const VerdictInput &c, bool tells)
 {
-    QStringList nodes;
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        if (other == c.index || c.links.areJoined(c.index, other) ||
-            c.links.leaving(c.index, other) != nullptr ||
-            c.links.leaving(other, c.index) != nullptr)
-            continue;
-        if ((tellsOfMembers(c) && tellsOfMembers(c.at(other))) == tells)
-            nodes.append(c.plan.nodes[other].id);
-    }
-    return nodes;
+    return c.others([&](const VerdictInput &other) {
+        return !c.links.areJoined(c.index, other.index) &&
+               c.links.leaving(c.index, other.index) == nullptr &&
+               c.links.leaving(other.index, c.index) == nullptr &&
+               (tellsOfMembers(c) && tellsOfMembers(other)) == tells;
+    });
 }
 
-Place memberPlace(const VerdictInput &c)
+void membersMissing(const VerdictInput &c)
 {
-    return c.hasFacts() ? c.facts().localMember.place : Place{};
+    if (const QStringList nodes = notJoined(c, true); !nodes.isEmpty())
+        c.add(c.facts().localMember.place,
+              Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
+              Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
+                       "port in both directions"));
 }
 
-Judgements membersMissing(const VerdictInput &c)
+void membersUnproved(const VerdictInput &c)
 {
-    const QStringList nodes = notJoined(c, true);
-    if (nodes.isEmpty())
-        return {};
-    return {{memberPlace(c), Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
-             Text::tr("Compare domain, addresses and members (das-setup diff). Open the cluster "
-                      "port in both directions")}};
+    if (const QStringList nodes = notJoined(c, false); !nodes.isEmpty())
+        c.add(c.facts().localMember.place,
+              Text::tr("Not verified with %1: a log is missing, or a server is still starting")
+                  .arg(nodes.join(u", "_s)),
+              Text::tr("Add the missing logs"));
 }
 
-Judgements membersUnproved(const VerdictInput &c)
+void strangers(const VerdictInput &c)
 {
-    const QStringList nodes = notJoined(c, false);
-    if (nodes.isEmpty())
-        return {};
-    return {{memberPlace(c),
-             Text::tr("Not verified with %1: a log is missing, or a server is still starting")
-                 .arg(nodes.join(u", "_s)),
-             Text::tr("Add the missing logs")}};
-}
-
-Judgements strangers(const VerdictInput &c)
-{
-    Judgements found;
     for (const LogMember &member : c.links.strangers(c.index))
-        found.append(
-            {member.fact.place,
-             Text::tr("%1 is in the cluster, but not in the plan").arg(member.address),
-             Text::tr("Add it to the plan, correct its address, or give it another domain")});
-    return found;
+        c.add(member.fact.place,
+              Text::tr("%1 is in the cluster, but not in the plan").arg(member.address),
+              Text::tr("Add it to the plan, correct its address, or give it another domain"));
 }
 
 /// Two clusters that met again: each saw the other join after it had elected itself.
@@ -222,55 +191,48 @@ bool areMerged(const VerdictInput &a, const VerdictInput &b)
            ofA->fact.time >= b.facts().coordinator.time;
 }
 
-Judgements twoCoordinators(const VerdictInput &c)
+void twoCoordinators(const VerdictInput &c)
 {
     const auto coordinates = [](const VerdictInput &of) {
-        return of.hasFacts() && of.facts().coordinator.isKnown() && of.links.isLive(of.index);
+        return of.facts().coordinator.isKnown() && of.links.isLive(of.index);
     };
     if (!coordinates(c))
-        return {};
-    QStringList others;
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        if (other != c.index && coordinates(c.at(other)) && !areMerged(c, c.at(other)))
-            others.append(c.plan.nodes[other].id);
-    }
-    if (others.isEmpty())
-        return {};
-    return {{c.facts().coordinator.place,
-             Text::tr("Split brain: %1 is also coordinator").arg(others.join(u", "_s)),
-             Text::tr("Compare domain and members, and open the cluster port in both directions. "
-                      "Then restart the smaller cluster")}};
+        return;
+    const QStringList others = c.others(
+        [&](const VerdictInput &other) { return coordinates(other) && !areMerged(c, other); });
+    if (!others.isEmpty())
+        c.add(c.facts().coordinator.place,
+              Text::tr("Split brain: %1 is also coordinator").arg(others.join(u", "_s)),
+              Text::tr("Compare domain and members, and open the cluster port in both directions. "
+                       "Then restart the smaller cluster"));
 }
 
 /// The leader that a node names, as one spelling for one node; empty if it names none.
 QString leaderOf(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.links.isLive(c.index))
+    if (!c.links.isLive(c.index))
         return {};
     const QString &address = c.facts().groupLeader.value;
     const qsizetype leader = c.links.nodeAt(address);
     return leader < 0 ? address : c.plan.nodes[leader].id;
 }
 
-Judgements twoLeaders(const VerdictInput &c)
+void twoLeaders(const VerdictInput &c)
 {
     const QString own = leaderOf(c);
     if (own.isEmpty())
-        return {};
-    QStringList others;
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        const QString named = leaderOf(c.at(other));
+        return;
+    const QStringList others = c.others([&](const VerdictInput &other) {
+        const QString named = leaderOf(other);
         // Within one cluster it is an earlier leader: not every node logs the next.
-        if (!named.isEmpty() && named != own && !c.links.areJoined(c.index, other))
-            others.append(c.plan.nodes[other].id);
-    }
-    if (others.isEmpty())
-        return {};
-    return {{c.facts().groupLeader.place,
-             Text::tr("Split brain: its leader is %1, unlike that of %2")
-                 .arg(own, others.join(u", "_s)),
-             Text::tr("Compare domain and members, and open the cluster port in both directions. "
-                      "Then restart the smaller cluster")}};
+        return !named.isEmpty() && named != own && !c.links.areJoined(c.index, other.index);
+    });
+    if (!others.isEmpty())
+        c.add(c.facts().groupLeader.place,
+              Text::tr("Split brain: its leader is %1, unlike that of %2")
+                  .arg(own, others.join(u", "_s)),
+              Text::tr("Compare domain and members, and open the cluster port in both directions. "
+                       "Then restart the smaller cluster"));
 }
 
 constexpr Check kMemberChecks[] = {
@@ -295,13 +257,14 @@ constexpr Check kMemberChecks[] = {
 
 } // namespace
 
-Judgement waitsForTaskServers(const LogFacts &facts)
+Issue waitsForTaskServers(const LogFacts &facts)
 {
     const LogFact &waiting = facts.waitingTasks.first();
-    return {waiting.place,
-            Text::tr("The server waits for %1 servers of task type %2")
-                .arg(waiting.value, facts.waitingTasks.firstKey()),
-            Text::tr("Start the other nodes of this role. If they run, restart this one")};
+    return {.id = {},
+            .message = Text::tr("The server waits for %1 servers of task type %2")
+                           .arg(waiting.value, facts.waitingTasks.firstKey()),
+            .fix = {Text::tr("Start the other nodes of this role. If they run, restart this one")},
+            .place = waiting.place};
 }
 
 std::span<const Check> memberChecks()

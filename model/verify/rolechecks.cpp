@@ -19,195 +19,173 @@ bool isAnalyzer(const VerdictInput &c)
     return c.node().roles.testFlag(Role::Analyzer);
 }
 
-Judgements sparkLocal(const VerdictInput &c)
+void sparkLocal(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !isAnalyzer(c) || !c.facts().sparkLocal.isKnown())
-        return {};
-    return {{c.facts().sparkLocal.place, Text::tr("Spark runs only on this node"), diffHint()}};
+    if (isAnalyzer(c) && c.facts().sparkLocal.isKnown())
+        c.add(c.facts().sparkLocal.place, Text::tr("Spark runs only on this node"), diffHint());
 }
 
-Judgements sparkMissing(const VerdictInput &c)
+void sparkMissing(const VerdictInput &c)
 {
     if (!c.isComplete() || !isAnalyzer(c) || c.facts().sparkLocal.isKnown() ||
         c.facts().sparkMaster.isKnown() || c.facts().sparkWorker.isKnown() ||
         c.facts().sparkClient.isKnown())
-        return {};
-    return {
-        {c.facts().started.place, Text::tr("Spark did not start"),
-         Text::tr("Compare its start command with the runbook, and find errors above this line")}};
+        return;
+    c.add(c.facts().started.place, Text::tr("Spark did not start"),
+          Text::tr("Compare its start command with the runbook, and find errors above this line"));
 }
 
 /// The client runs on the leader, so that all analyzers' logs are needed; said at the first.
-Judgements sparkUnusable(const VerdictInput &c)
+void sparkUnusable(const VerdictInput &c)
 {
     if (!isAnalyzer(c))
-        return {};
+        return;
     int masters = 0;
     for (qsizetype other = 0; other < c.nodes.size(); ++other) {
         const VerdictInput analyzer = c.at(other);
         if (!isAnalyzer(analyzer))
             continue;
         if (other < c.index || !analyzer.isComplete() || analyzer.facts().sparkClient.isKnown())
-            return {};
+            return;
         masters += analyzer.facts().sparkMaster.isKnown() ? 1 : 0;
     }
-    return {{c.facts().sparkMaster.place,
-             Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
-                 .arg(masters)
-                 .arg(c.plan.spark.masterCount),
-             Text::tr("Start at least as many analyzers as carbon.spark.master.count")}};
+    c.add(c.facts().sparkMaster.place,
+          Text::tr("Spark cannot run scripts; %1 of %2 masters are running")
+              .arg(masters)
+              .arg(c.plan.spark.masterCount),
+          Text::tr("Start at least as many analyzers as carbon.spark.master.count"));
 }
 
 /// Masters are told apart by their addresses: two Docker hosts with one address of docker0 count as
 /// one, and the workers never start.
-Judgements sparkAddress(const VerdictInput &c)
+void sparkAddress(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !isAnalyzer(c))
-        return {};
     const QString address = QUrl(c.facts().sparkMaster.value).host();
-    if (!isIpv4(address) || !isIpv4(c.node().ip) || address == c.node().ip)
-        return {};
-    return {{c.facts().sparkMaster.place,
-             Text::tr("Spark uses the address %1 instead of %2").arg(address, c.node().ip),
-             c.profile.traits.sparkMaster == "carbon"_L1
-                 ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
-                       .arg(c.node().ip)
-                 : Text::tr("Remove the network interface that was added last, such as docker0")}};
+    if (isAnalyzer(c) && isIpv4(address) && isIpv4(c.node().ip) && address != c.node().ip)
+        c.add(c.facts().sparkMaster.place,
+              Text::tr("Spark uses the address %1 instead of %2").arg(address, c.node().ip),
+              c.profile.traits.sparkMaster == "carbon"_L1
+                  ? Text::tr("Restart the node with SPARK_LOCAL_IP=%1 before the start command")
+                        .arg(c.node().ip)
+                  : Text::tr("Remove the network interface that was added last, such as docker0"));
 }
 
-Judgements sparkElsewhere(const VerdictInput &c)
+void sparkElsewhere(const VerdictInput &c)
 {
-    if (!c.hasFacts() || isAnalyzer(c) || !c.facts().sparkMaster.isKnown())
-        return {};
-    return {{c.facts().sparkMaster.place,
-             Text::tr("A Spark master runs, but the node is not an analyzer"),
-             Text::tr("Restart it with the start command from the runbook")}};
+    if (!isAnalyzer(c) && c.facts().sparkMaster.isKnown())
+        c.add(c.facts().sparkMaster.place,
+              Text::tr("A Spark master runs, but the node is not an analyzer"),
+              Text::tr("Restart it with the start command from the runbook"));
 }
 
-Judgements indexingDiffers(const VerdictInput &c)
+void indexingDiffers(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().indexing.isKnown())
-        return {};
     const bool isOn = c.facts().indexing.value != "No"_L1;
-    if (isOn == c.node().roles.testFlag(Role::Indexer))
-        return {};
-    return {{c.facts().indexing.place,
-             isOn ? Text::tr("It indexes, but is not an indexer")
-                  : Text::tr("The indexer does not index"),
-             Text::tr("Restart it with the start command from the runbook")}};
+    if (c.facts().indexing.isKnown() && isOn != c.node().roles.testFlag(Role::Indexer))
+        c.add(c.facts().indexing.place,
+              isOn ? Text::tr("It indexes, but is not an indexer")
+                   : Text::tr("The indexer does not index"),
+              Text::tr("Restart it with the start command from the runbook"));
 }
 
-Judgements haSingle(const VerdictInput &c)
+void haSingle(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().haSingle.isKnown() || !isHaWorker(c))
-        return {};
-    return {{c.facts().haSingle.place,
-             Text::tr("Event processing is not in HA mode: every result is published twice"),
-             diffHint()}};
+    if (c.facts().haSingle.isKnown() && isHaWorker(c))
+        c.add(c.facts().haSingle.place,
+              Text::tr("Event processing is not in HA mode: every result is published twice"),
+              diffHint());
 }
 
-Judgements haMissing(const VerdictInput &c)
+void haMissing(const VerdictInput &c)
 {
-    if (!c.isComplete() || c.facts().haRole.isKnown() || c.facts().haSingle.isKnown() ||
-        !isHaWorker(c))
-        return {};
-    return {{c.facts().started.place, Text::tr("Event processing did not start in HA mode"),
-             Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
-                      "above this line")}};
+    if (c.isComplete() && !c.facts().haRole.isKnown() && !c.facts().haSingle.isKnown() &&
+        isHaWorker(c))
+        c.add(
+            c.facts().started.place, Text::tr("Event processing did not start in HA mode"),
+            Text::tr("Compare event-processor.xml with the plan (das-setup diff), and find errors "
+                     "above this line"));
 }
 
-Judgements haTwoActive(const VerdictInput &c)
+void haTwoActive(const VerdictInput &c)
 {
     const auto isActive = [](const VerdictInput &of) {
-        return of.hasFacts() && of.facts().haRole.value == "Active"_L1 && of.links.isLive(of.index);
+        return of.facts().haRole.value == "Active"_L1 && of.links.isLive(of.index);
     };
     if (!isActive(c))
-        return {};
-    QStringList others;
-    for (qsizetype other = 0; other < c.nodes.size(); ++other) {
-        if (other != c.index && isActive(c.at(other)))
-            others.append(c.plan.nodes[other].id);
-    }
-    if (others.isEmpty())
-        return {};
-    return {
-        {c.facts().haRole.place,
-         Text::tr("%1 is also active: every result is published twice").arg(others.join(u", "_s)),
-         Text::tr("Compare domain and members, then restart one of them")}};
+        return;
+    if (const QStringList others = c.others(isActive); !others.isEmpty())
+        c.add(c.facts().haRole.place,
+              Text::tr("%1 is also active: every result is published twice")
+                  .arg(others.join(u", "_s)),
+              Text::tr("Compare domain and members, then restart one of them"));
 }
 
 /// Said at the first of the two.
-Judgements haNoneStores(const VerdictInput &c)
+void haNoneStores(const VerdictInput &c)
 {
     for (qsizetype other = 0; other < c.nodes.size(); ++other) {
         const VerdictInput worker = c.at(other);
-        if (isHaWorker(worker) &&
-            (other < c.index || !worker.hasFacts() || storesEvents(worker.facts())))
-            return {};
+        if (isHaWorker(worker) && (other < c.index || storesEvents(worker.facts())))
+            return;
     }
-    if (!isHaWorker(c))
-        return {};
-    return {{c.facts().eventSink.place,
-             Text::tr("Events are not stored: each receiver relies on the other"),
-             Text::tr("Compare domain and members, then restart one of them")}};
+    if (isHaWorker(c))
+        c.add(c.facts().eventSink.place,
+              Text::tr("Events are not stored: each receiver relies on the other"),
+              Text::tr("Compare domain and members, then restart one of them"));
 }
 
-Judgements haDisconnected(const VerdictInput &c)
+void haDisconnected(const VerdictInput &c)
 {
-    Judgements found;
-    if (!c.hasFacts() || !isHaWorker(c))
-        return found;
+    if (!isHaWorker(c))
+        return;
     for (const auto &[peer, fact] : c.facts().haPeers.asKeyValueRange()) {
         if (fact.value == "disconnected"_L1)
-            found.append({fact.place, Text::tr("Lost the event sync connection to %1").arg(peer),
-                          Text::tr("Start that node, and open its event sync port")});
+            c.add(fact.place, Text::tr("Lost the event sync connection to %1").arg(peer),
+                  Text::tr("Start that node, and open its event sync port"));
     }
-    return found;
 }
 
-Judgements storesNotUp(const VerdictInput &c)
+void storesNotUp(const VerdictInput &c)
 {
     if (!c.isComplete() || c.facts().storesUp.isKnown())
-        return {};
+        return;
     const auto isReason = [](const LoggedError &error) {
         return error.known->severity == Severity::Error;
     };
-    if (std::ranges::any_of(c.facts().errors, isReason))
-        return {};
-    return {{c.facts().started.place, Text::tr("The stores may not be running"),
-             Text::tr("Find errors above this line")}};
+    if (std::ranges::none_of(c.facts().errors, isReason))
+        c.add(c.facts().started.place, Text::tr("The stores may not be running"),
+              Text::tr("Find errors above this line"));
 }
 
-Judgements registryNotMounted(const VerdictInput &c)
+void registryNotMounted(const VerdictInput &c)
 {
-    if (!c.isComplete() || !c.facts().registryUp.isKnown() || c.facts().mount.isKnown())
-        return {};
-    return {
-        {c.facts().registryUp.place, Text::tr("The shared registry is not mounted"), diffHint()}};
+    if (c.isComplete() && c.facts().registryUp.isKnown() && !c.facts().mount.isKnown())
+        c.add(c.facts().registryUp.place, Text::tr("The shared registry is not mounted"),
+              diffHint());
 }
 
-Judgements otherCommitter(const VerdictInput &c)
+bool isCommitter(const VerdictInput &c)
 {
-    if (!c.hasFacts() || !c.facts().commit.isKnown() ||
-        (c.plan.deploymentSync.kind == SyncKind::Svn &&
-         c.node().id == c.plan.deploymentSync.autoCommitNode))
-        return {};
-    return {
-        {c.facts().commit.place,
-         Text::tr("It commits artifacts, but only %1 may")
-             .arg(c.plan.deploymentSync.kind == SyncKind::Svn ? c.plan.deploymentSync.autoCommitNode
-                                                              : Text::tr("the node that commits")),
-         Text::tr("Set AutoCommit to false on this node: das-setup apply")}};
+    return c.plan.deploymentSync.kind == SyncKind::Svn &&
+           c.node().id == c.plan.deploymentSync.autoCommitNode;
 }
 
-Judgements nothingCommitted(const VerdictInput &c)
+void otherCommitter(const VerdictInput &c)
 {
-    if (c.plan.deploymentSync.kind != SyncKind::Svn ||
-        c.node().id != c.plan.deploymentSync.autoCommitNode || !c.isComplete() ||
-        c.facts().commit.isKnown())
-        return {};
-    return {{c.facts().started.place, Text::tr("No artifacts committed to Subversion yet"),
-             Text::tr("Normal until you deploy an artifact on this node")}};
+    if (c.facts().commit.isKnown() && !isCommitter(c))
+        c.add(c.facts().commit.place,
+              Text::tr("It commits artifacts, but only %1 may")
+                  .arg(c.plan.deploymentSync.kind == SyncKind::Svn
+                           ? c.plan.deploymentSync.autoCommitNode
+                           : Text::tr("the node that commits")),
+              Text::tr("Set AutoCommit to false on this node: das-setup apply"));
+}
+
+void nothingCommitted(const VerdictInput &c)
+{
+    if (isCommitter(c) && c.isComplete() && !c.facts().commit.isKnown())
+        c.add(c.facts().started.place, Text::tr("No artifacts committed to Subversion yet"),
+              Text::tr("Normal until you deploy an artifact on this node"));
 }
 
 constexpr Check kRoleChecks[] = {

@@ -7,43 +7,44 @@
 #include <QList>
 #include <QString>
 
+#include <functional>
 #include <span>
 
 namespace das {
 
-/// One node among all, and what is known about them.
-struct VerdictInput {
-    const ProductProfile &profile;
-    const ClusterPlan &plan;
-    const QList<NodeLogResult> &nodes;
-    const ClusterLinks &links;
-    qsizetype index = 0;
-
-    const NodePlan &node() const { return plan.nodes[index]; }
-    bool hasFacts() const { return nodes[index].facts && nodes[index].facts->any.isKnown(); }
-    const LogFacts &facts() const { return *nodes[index].facts; }
-    /// Whether the log can show that something is absent: it holds the run from its beginning on,
-    /// and the start is over.
-    bool isComplete() const
-    {
-        return hasFacts() && facts().run.isKnown() && facts().started.isKnown();
-    }
-    VerdictInput at(qsizetype other) const { return {profile, plan, nodes, links, other}; }
-};
-
-struct Judgement {
-    Place place;
-    QString message;
-    QString fix;
-};
-
-using Judgements = QList<Judgement>;
+struct VerdictInput;
 
 /// A thing to find out from the logs.
 struct Check {
     const char *id;
     Severity severity;
-    Judgements (*judge)(const VerdictInput &c);
+    void (*judge)(const VerdictInput &c);
+};
+
+/// One node among all, what is known about them, and where a check puts what it finds.
+struct VerdictInput {
+    const ProductProfile &profile;
+    const ClusterPlan &plan;
+    const QList<NodeLogResult> &nodes;
+    const ClusterLinks &links;
+    QList<Issue> &issues;
+    qsizetype index = 0;
+    const Check *check = nullptr; ///< that is speaking
+
+    const NodePlan &node() const { return plan.nodes[index]; }
+    /// Without a log, none of them is known.
+    const LogFacts &facts() const;
+    bool hasFacts() const { return facts().any.isKnown(); }
+    /// Whether the log can show that something is absent: it holds the run from its beginning on,
+    /// and the start is over.
+    bool isComplete() const { return facts().run.isKnown() && facts().started.isKnown(); }
+    VerdictInput at(qsizetype other) const
+    {
+        return {profile, plan, nodes, links, issues, other, check};
+    }
+    /// The other nodes of which that holds, by their ids.
+    QStringList others(const std::function<bool(const VerdictInput &)> &isSo) const;
+    void add(const Place &place, const QString &message, const QString &fix) const;
 };
 
 /// Log, start and clustering (facts: logs, start).
@@ -52,7 +53,7 @@ std::span<const Check> memberChecks();
 std::span<const Check> roleChecks();
 
 /// Of a start whose `waitingTasks` is not empty (facts: clustering, task servers).
-Judgement waitsForTaskServers(const LogFacts &facts);
+Issue waitsForTaskServers(const LogFacts &facts);
 
 /// What to do where a file may differ from the plan.
 QString diffHint();
