@@ -11,31 +11,25 @@ bool LogFollower::read(const ReadProgress &readProgress)
         return giveUp(noLogText(m_file));
     Result<FileGrowth> growth = FileGrowth::Replaced;
     if (isAsBefore)
-        growth = readOn(readProgress);
+        growth = m_open->readOn(readProgress);
     if (growth == FileGrowth::Replaced)
         growth = readAll(files, readProgress);
     if (!growth)
         return giveUp(growth.error().text());
     if (*growth == FileGrowth::None)
         return false;
-    m_facts = m_open->log.facts();
+    m_facts = m_open->facts();
     m_problem.clear();
     return true;
 }
 
 Result<FileGrowth> LogFollower::readAll(const QStringList &files, const ReadProgress &readProgress)
 {
-    Result<OpenLog> open = openLog(files, readProgress);
+    Result<NodeLog> open = openLog(files, readProgress);
     if (!open)
         return tl::unexpected(open.error());
     m_open = std::move(*open);
     return FileGrowth::Grown;
-}
-
-Result<FileGrowth> LogFollower::readOn(const ReadProgress &readProgress)
-{
-    return m_open->last.readOn([this](QByteArrayView bytes) { m_open->log.feed(bytes); },
-                               readProgress);
 }
 
 bool LogFollower::giveUp(const QString &problem)

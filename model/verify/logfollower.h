@@ -28,12 +28,11 @@ public:
 
 private:
     Result<FileGrowth> readAll(const QStringList &files, const ReadProgress &readProgress);
-    Result<FileGrowth> readOn(const ReadProgress &readProgress);
     bool giveUp(const QString &problem);
 
     QString m_file;
     QStringList m_files;
-    std::optional<OpenLog> m_open;
+    std::optional<NodeLog> m_open;
     std::optional<LogFacts> m_facts;
     QString m_problem;
 };

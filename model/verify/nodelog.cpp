@@ -9,28 +9,6 @@
 
 namespace das {
 
-namespace {
-
-/// `log` goes on with this file.
-Result<LogFile> readInto(NodeLog &log, const QString &path, const ReadProgress &readProgress)
-{
-    LogFile file(path);
-    log.beginFile(path);
-    const Result<FileGrowth> read =
-        file.readOn([&log](QByteArrayView bytes) { log.feed(bytes); }, readProgress);
-    if (!read)
-        return tl::unexpected(read.error());
-    if (!log.otherContainer().isEmpty())
-        return fail(
-            Text::tr(
-                "the log contains several containers, such as %1; save each in a separate file")
-                .arg(log.otherContainer()),
-            path);
-    return file;
-}
-
-} // namespace
-
 void NodeLog::beginFile(const QString &file)
 {
     m_reader.beginFile(file, [this](const LogEvent &event) { collectFact(m_facts, event); });
@@ -39,6 +17,25 @@ void NodeLog::beginFile(const QString &file)
 void NodeLog::feed(QByteArrayView bytes)
 {
     m_reader.feed(bytes, [this](const LogEvent &event) { collectFact(m_facts, event); });
+}
+
+Result<> NodeLog::readFile(const QString &path, const ReadProgress &readProgress)
+{
+    m_file = LogFile(path);
+    beginFile(path);
+    if (const Result<FileGrowth> read = readOn(readProgress); !read)
+        return tl::unexpected(read.error());
+    if (m_reader.otherContainer().isEmpty())
+        return {};
+    return fail(
+        Text::tr("the log contains several containers, such as %1; save each in a separate file")
+            .arg(m_reader.otherContainer()),
+        path);
+}
+
+Result<FileGrowth> NodeLog::readOn(const ReadProgress &readProgress)
+{
+    return m_file.readOn([this](QByteArrayView bytes) { feed(bytes); }, readProgress);
 }
 
 LogFacts NodeLog::facts() const
@@ -73,34 +70,31 @@ QString noLogText(const QString &file)
                           : Text::tr("%1 does not exist").arg(file);
 }
 
-Result<OpenLog> openLog(const QStringList &files, const ReadProgress &readProgress)
+Result<NodeLog> openLog(const QStringList &files, const ReadProgress &readProgress)
 {
     const qsizetype newest = files.size() - 1;
     qsizetype first = newest;
     for (; first > 0; --first) {
         NodeLog log;
-        const Result<LogFile> file = readInto(log, files[first], readProgress);
-        if (!file)
-            return tl::unexpected(file.error());
+        if (const Result<> read = log.readFile(files[first], readProgress); !read)
+            return tl::unexpected(read.error());
         if (!log.facts().run.isKnown())
             continue;
         if (first == newest)
-            return OpenLog{std::move(log), *file};
+            return log;
         break;
     }
-    OpenLog open;
+    NodeLog log;
     for (const QString &path : files.sliced(qMax(qsizetype(0), first))) {
-        const Result<LogFile> file = readInto(open.log, path, readProgress);
-        if (!file)
-            return tl::unexpected(file.error());
-        open.last = *file;
+        if (const Result<> read = log.readFile(path, readProgress); !read)
+            return tl::unexpected(read.error());
     }
-    return open;
+    return log;
 }
 
 Result<LogFacts> readLog(const QStringList &files)
 {
-    return openLog(files).map([](const OpenLog &open) { return open.log.facts(); });
+    return openLog(files).map([](const NodeLog &log) { return log.facts(); });
 }
 
 } // namespace das

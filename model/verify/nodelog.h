@@ -15,13 +15,17 @@ class NodeLog {
 public:
     void beginFile(const QString &file);
     void feed(QByteArrayView bytes);
+    /// Goes on with this file, to its present end.
+    Result<> readFile(const QString &path, const ReadProgress &readProgress);
+    /// What was added to that file since.
+    Result<FileGrowth> readOn(const ReadProgress &readProgress);
     /// Of what was read so far, the last event included.
     LogFacts facts() const;
-    const QString &otherContainer() const { return m_reader.otherContainer(); }
 
 private:
     LogReader m_reader{mayTell};
     LogFacts m_facts;
+    LogFile m_file;
 };
 
 /// The files of a log, oldest first: `current` and those beside it that the product renamed at
@@ -33,15 +37,9 @@ QString homeLogOf(const ProductProfile &profile, const NodePlan &node);
 /// Why a node has no log: `file` is empty, or does not exist.
 QString noLogText(const QString &file);
 
-/// A log that was read to its end, and its last file, to read on from there.
-struct OpenLog {
-    NodeLog log;
-    LogFile last;
-};
-
 /// Reads the files, oldest first; those before the beginning of the last run are not needed. At
 /// most one piece of a file is in memory.
-Result<OpenLog> openLog(const QStringList &files, const ReadProgress &readProgress = {});
+Result<NodeLog> openLog(const QStringList &files, const ReadProgress &readProgress = {});
 
 /// What the files, oldest first, tell about the last run.
 Result<LogFacts> readLog(const QStringList &files);
