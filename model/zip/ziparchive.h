@@ -7,22 +7,20 @@
 
 #include <zip.h>
 
+#include <cstdio>
 #include <memory>
 
 namespace das {
 
-struct DiscardZip {
+struct ZipDeleter {
     void operator()(zip_t *archive) const { zip_discard(archive); }
-};
-struct FreeZipSource {
     void operator()(zip_source_t *source) const { zip_source_free(source); }
-};
-struct CloseZipFile {
     void operator()(zip_file_t *file) const { zip_fclose(file); }
+    void operator()(std::FILE *file) const { std::fclose(file); }
 };
-using ZipArchive = std::unique_ptr<zip_t, DiscardZip>;
-using ZipSource = std::unique_ptr<zip_source_t, FreeZipSource>;
-using ZipFile = std::unique_ptr<zip_file_t, CloseZipFile>;
+using ZipArchive = std::unique_ptr<zip_t, ZipDeleter>;
+using ZipSource = std::unique_ptr<zip_source_t, ZipDeleter>;
+using ZipFile = std::unique_ptr<zip_file_t, ZipDeleter>;
 
 /// What libzip says, as a part of a sentence.
 QString reasonOf(zip_error_t *error);

@@ -6,6 +6,7 @@
 #include "zip/zipsplice.h"
 
 #include <QFile>
+#include <QScopeGuard>
 
 #include <utility>
 
@@ -21,15 +22,6 @@ QString whyFailed(const ZipRedirect &redirect, zip_error_t *error)
     return redirect.reason().isEmpty() ? reasonOf(error) : redirect.reason();
 }
 
-/// libzip keeps what it says in the error.
-struct ZipError {
-    zip_error_t error{};
-
-    ZipError() { zip_error_init(&error); }
-    ~ZipError() { zip_error_fini(&error); }
-    Q_DISABLE_COPY_MOVE(ZipError)
-};
-
 /// libzip asks at every step whether to give up.
 int isUnwanted(zip_t * /*archive*/, void *isCancelled)
 {
@@ -39,13 +31,14 @@ int isUnwanted(zip_t * /*archive*/, void *isCancelled)
 Result<> writeInto(ZipRedirect &redirect, const QString &zip, const QList<BundleFile> &files,
                    const QString &path, CancelCheck isCancelled)
 {
-    ZipError opening;
-    ZipSource source = redirect.source(&opening.error);
-    ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &opening.error) : nullptr);
+    zip_error_t opening;
+    zip_error_init(&opening);
+    const auto tidy = qScopeGuard([&opening] { zip_error_fini(&opening); }); // it keeps its text
+    ZipSource source = redirect.source(&opening);
+    ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &opening) : nullptr);
     if (!archive)
-        return fail(
-            Text::tr("cannot be opened as a zip: %1").arg(whyFailed(redirect, &opening.error)),
-            zip);
+        return fail(Text::tr("cannot be opened as a zip: %1").arg(whyFailed(redirect, &opening)),
+                    zip);
     static_cast<void>(source.release()); // the archive owns it now
     const Result<ZipIndex> index = indexOf(archive.get(), zip);
     if (!index)

@@ -22,13 +22,10 @@ public:
     QString reason() const { return m_reason; }
 
 private:
-    struct Close {
-        void operator()(std::FILE *file) const { std::fclose(file); }
-    };
     struct BufferedFile {
         QByteArray
             buffer; ///< libzip moves 8 KiB at a time, which is little for a call of the system
-        std::unique_ptr<std::FILE, Close> file;
+        std::unique_ptr<std::FILE, ZipDeleter> file;
 
         bool open(const QString &path, int flags);
     };
