@@ -46,8 +46,7 @@ std::optional<RolloutEnd> endBefore(Playbooks &playbooks, const RolloutSchedule 
 {
     const bool isBack = kind == RolloutKind::PutBack;
     QString other;
-    const bool isFree = playbooks.takesPlace(other);
-    if (!isFree)
+    if (!playbooks.takesPlace(other))
         return playbooks.end(false);
     playbooks.progress().arrange(schedule.actions);
     if (isBack)

@@ -19,63 +19,57 @@ namespace das {
 
 namespace {
 
-struct Milestone {
-    QLatin1StringView name; ///< das_milestone of a task
-    RolloutStep step;
-};
-constexpr std::array kMilestones{
-    Milestone{"reached"_L1, RolloutStep::Reached},
-    Milestone{"configured"_L1, RolloutStep::Configured},
-    Milestone{"started"_L1, RolloutStep::Started},
-    Milestone{"joined"_L1, RolloutStep::Joined},
-    Milestone{"back"_L1, RolloutStep::PutBack},
-    Milestone{"left"_L1, RolloutStep::Left},
+/// By das_milestone of a task.
+std::optional<RolloutStep> stepOfMilestone(const QString &milestone)
+{
+    static const QHash<QString, RolloutStep> steps{
+        {u"reached"_s, RolloutStep::Reached}, {u"configured"_s, RolloutStep::Configured},
+        {u"started"_s, RolloutStep::Started}, {u"joined"_s, RolloutStep::Joined},
+        {u"back"_s, RolloutStep::PutBack},    {u"left"_s, RolloutStep::Left}};
+    return steps.contains(milestone) ? std::optional(steps[milestone]) : std::nullopt;
+}
+
+/// Words of another program, and ours for them.
+struct Wording {
+    QLatin1StringView sign;
+    const char *text;
 };
 
 /// What ssh and sudo say, and what helps.
-struct SignInError {
-    QLatin1StringView sign;
-    const char *remedy;
-};
 constexpr std::array kSignInErrors{
-    SignInError{"REMOTE HOST IDENTIFICATION HAS CHANGED"_L1,
-                QT_TRANSLATE_NOOP("das", "Its host key has changed: find out why. If the new key "
-                                         "is correct, run ssh-keygen -R with its address")},
-    SignInError{"Host key verification failed"_L1,
-                QT_TRANSLATE_NOOP("das", "Its host key is unknown: sign in there once with ssh")},
-    SignInError{
-        "Permission denied"_L1,
-        QT_TRANSLATE_NOOP(
-            "das", "Sign in as a user who has your key there, and load the key with ssh-add")},
+    Wording{"REMOTE HOST IDENTIFICATION HAS CHANGED"_L1,
+            QT_TRANSLATE_NOOP("das", "Its host key has changed: find out why. If the new key "
+                                     "is correct, run ssh-keygen -R with its address")},
+    Wording{"Host key verification failed"_L1,
+            QT_TRANSLATE_NOOP("das", "Its host key is unknown: sign in there once with ssh")},
+    Wording{"Permission denied"_L1,
+            QT_TRANSLATE_NOOP(
+                "das", "Sign in as a user who has your key there, and load the key with ssh-add")},
     // Ansible's own words where ssh ends before it is connected.
-    SignInError{"Broken pipe"_L1,
-                QT_TRANSLATE_NOOP(
-                    "das", "SSH could not connect: run ssh with its address to see the reason")},
-    SignInError{"sudo password"_L1, QT_TRANSLATE_NOOP("das", "Enter the password for sudo")},
+    Wording{"Broken pipe"_L1,
+            QT_TRANSLATE_NOOP("das",
+                              "SSH could not connect: run ssh with its address to see the reason")},
+    Wording{"sudo password"_L1, QT_TRANSLATE_NOOP("das", "Enter the password for sudo")},
 };
 
 /// What `do` of library/das_setup.py means.
-struct StepText {
-    QLatin1StringView step;
-    const char *text;
-};
 constexpr std::array kStepTexts{
-    StepText{"survey"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
-    StepText{"snapshot"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
-    StepText{"look"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
-    StepText{"place"_L1, QT_TRANSLATE_NOOP("das", "its files change")},
-    StepText{"start"_L1, QT_TRANSLATE_NOOP("das", "starts")},
-    StepText{"stop"_L1, QT_TRANSLATE_NOOP("das", "stops")},
-    StepText{"change"_L1, QT_TRANSLATE_NOOP("das", "restarts with changed files")},
-    StepText{"unchange"_L1, QT_TRANSLATE_NOOP("das", "its previous files are restored")},
-    StepText{"restore"_L1, QT_TRANSLATE_NOOP("das", "its previous files are restored")},
-    StepText{"leave"_L1, QT_TRANSLATE_NOOP("das", "stops, and its previous files are restored")},
-    StepText{"part"_L1, QT_TRANSLATE_NOOP("das", "stops, and its previous files are restored")},
+    Wording{"survey"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
+    Wording{"snapshot"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
+    Wording{"look"_L1, QT_TRANSLATE_NOOP("das", "is being checked")},
+    Wording{"place"_L1, QT_TRANSLATE_NOOP("das", "its files change")},
+    Wording{"start"_L1, QT_TRANSLATE_NOOP("das", "starts")},
+    Wording{"stop"_L1, QT_TRANSLATE_NOOP("das", "stops")},
+    Wording{"change"_L1, QT_TRANSLATE_NOOP("das", "restarts with changed files")},
+    Wording{"unchange"_L1, QT_TRANSLATE_NOOP("das", "its previous files are restored")},
+    Wording{"restore"_L1, QT_TRANSLATE_NOOP("das", "its previous files are restored")},
+    Wording{"leave"_L1, QT_TRANSLATE_NOOP("das", "stops, and its previous files are restored")},
+    Wording{"part"_L1, QT_TRANSLATE_NOOP("das", "stops, and its previous files are restored")},
 };
 
 QString textOfStep(const QString &step)
 {
-    const auto *known = std::ranges::find(kStepTexts, step, &StepText::step);
+    const auto *known = std::ranges::find(kStepTexts, step, &Wording::sign);
     return known == kStepTexts.end() ? QString() : Text::tr(known->text);
 }
 
@@ -103,11 +97,10 @@ void explainByLog(NodeProgress &node)
 
 void explainFailure(NodeProgress &node)
 {
-    const auto *known = std::ranges::find_if(kSignInErrors, [&node](const SignInError &error) {
-        return node.said.contains(error.sign);
-    });
+    const auto *known = std::ranges::find_if(
+        kSignInErrors, [&node](const Wording &error) { return node.said.contains(error.sign); });
     if (known != kSignInErrors.end() && node.step == RolloutStep::Waiting)
-        node.remedy = Text::tr(known->remedy);
+        node.remedy = Text::tr(known->text);
     if (const QString ssh = u"Failed to connect to the host via ssh: "_s; node.said.startsWith(ssh))
         node.said = node.said.mid(ssh.size()).trimmed().section(u'\n', -1);
     // Which host it is, the node says; why not, has to be seen first.
@@ -174,11 +167,10 @@ void RolloutProgress::read(const QByteArray &line)
         const QString milestone = event[u"milestone"_s].toString();
         if (milestone == "written"_L1 || milestone == "configured"_L1)
             node.isWritten |= event[u"changed"_s].toBool();
-        const auto *known = std::ranges::find(kMilestones, milestone, &Milestone::name);
-        if (known == kMilestones.end() || known->step < node.step)
+        const std::optional<RolloutStep> step = stepOfMilestone(milestone);
+        if (!step || *step < node.step)
             return; // another playbook passes it again
-        node.step =
-            m_goesBack && known->step == RolloutStep::Joined ? RolloutStep::PutBack : known->step;
+        node.step = m_goesBack && *step == RolloutStep::Joined ? RolloutStep::PutBack : *step;
         node.said = event[u"said"_s].toString();
         static const QRegularExpression seconds(u"started in (\\d+) sec"_s);
         if (const QRegularExpressionMatch match = seconds.match(node.said); match.hasMatch())

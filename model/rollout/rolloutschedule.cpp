@@ -322,14 +322,12 @@ Result<RolloutSchedule> scheduleRollout(const ClusterPlan &plan, const ProductPr
         if (old != left.end()) {
             schedule.takeOut({*old}, Text::tr("is replaced"));
             left.erase(old);
-            schedule.announce({node});
-            schedule.start({node});
         } else if (node.id == plan.deploymentSync.autoCommitNode || !schedule.isAnyRunning()) {
             last.append(node);
-        } else {
-            schedule.announce({node});
-            schedule.start({node});
+            continue;
         }
+        schedule.announce({node});
+        schedule.start({node});
     }
     schedule.takeOut(left, Text::tr("is no longer in the plan"));
     schedule.restart(todo->restarting, false);
