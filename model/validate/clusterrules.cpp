@@ -4,7 +4,6 @@
 #include "validate/ruletools.h"
 
 #include <algorithm>
-#include <array>
 #include <bit>
 
 namespace das {
@@ -294,33 +293,32 @@ void domainBlanks(const RuleInput &input, Issues &issues)
                     }});
 }
 
-constexpr std::array kClusterRules{
-    Rule{"product.unsupported", Severity::Error, productUnsupported, "versions, later products"},
-    Rule{"pattern.unsupported", Severity::Error, patternUnsupported, "clustering, patterns"},
-    Rule{"source.missing", Severity::Hint, sourceMissing, "versions, product packs"},
-    Rule{"cluster.nodes.missing", Severity::Error, nodesMissing, "clustering, roles"},
-    Rule{"cluster.standalone", Severity::Hint, standalone, "clustering, members"},
-    Rule{"cluster.member.single", Severity::Warning, singleMember, "clustering, members"},
-    Rule{"cluster.members.single", Severity::Warning, wellKnownMemberSingle, "clustering, members"},
-    Rule{"cluster.members.many", Severity::Hint, memberListsLong, "clustering, members"},
-    Rule{"cluster.vault.no-tool", Severity::Error, vaultWithoutTool, "vault, ciphertool.sh"},
-    Rule{"cluster.vault.executors", Severity::Hint, vaultExecutors, "vault, spark"},
-    Rule{"cluster.role.missing", Severity::Error, roleMissing, "clustering, roles"},
-    Rule{"node.roles.missing", Severity::Error, nodeWithoutRole, "clustering, roles"},
-    Rule{"pattern.fully-distributed.one-role", Severity::Error, oneRoleEach,
-         "clustering, patterns"},
-    Rule{"pattern.fully-distributed.two-each", Severity::Hint, twoOfEach, "clustering, patterns"},
-    Rule{"cluster.receiver.single", Severity::Warning, receiverSingle,
-         "event processing, two receivers"},
-    Rule{"cluster.receiver.too-many", Severity::Warning, receiversTooMany,
-         "event processing, two receivers"},
-    Rule{"cluster.indexer.too-many", Severity::Warning, indexersTooMany, "event store, shards"},
-    Rule{"pattern.minimum-ha.nodes", Severity::Error, minimumHaNodes, "clustering, patterns"},
-    Rule{"pattern.minimum-ha.roles", Severity::Error, minimumHaRoles, "clustering, patterns"},
-    Rule{"pattern.minimum-ha.split-brain", Severity::Hint, splitBrain, "clustering, split brain"},
-    Rule{"node.offset.below-stock", Severity::Warning, offsetBelowStock, "ports, port offset"},
-    Rule{"cluster.domain.empty", Severity::Error, domainEmpty, "clustering, domain"},
-    Rule{"cluster.domain.blanks", Severity::Warning, domainBlanks, "clustering, domain"},
+constexpr Rule kClusterRules[] = {
+    {"product.unsupported", Severity::Error, productUnsupported, "versions, later products"},
+    {"pattern.unsupported", Severity::Error, patternUnsupported, "clustering, patterns"},
+    {"source.missing", Severity::Hint, sourceMissing, "versions, product packs"},
+    {"cluster.nodes.missing", Severity::Error, nodesMissing, "clustering, roles"},
+    {"cluster.standalone", Severity::Hint, standalone, "clustering, members"},
+    {"cluster.member.single", Severity::Warning, singleMember, "clustering, members"},
+    {"cluster.members.single", Severity::Warning, wellKnownMemberSingle, "clustering, members"},
+    {"cluster.members.many", Severity::Hint, memberListsLong, "clustering, members"},
+    {"cluster.vault.no-tool", Severity::Error, vaultWithoutTool, "vault, ciphertool.sh"},
+    {"cluster.vault.executors", Severity::Hint, vaultExecutors, "vault, spark"},
+    {"cluster.role.missing", Severity::Error, roleMissing, "clustering, roles"},
+    {"node.roles.missing", Severity::Error, nodeWithoutRole, "clustering, roles"},
+    {"pattern.fully-distributed.one-role", Severity::Error, oneRoleEach, "clustering, patterns"},
+    {"pattern.fully-distributed.two-each", Severity::Hint, twoOfEach, "clustering, patterns"},
+    {"cluster.receiver.single", Severity::Warning, receiverSingle,
+     "event processing, two receivers"},
+    {"cluster.receiver.too-many", Severity::Warning, receiversTooMany,
+     "event processing, two receivers"},
+    {"cluster.indexer.too-many", Severity::Warning, indexersTooMany, "event store, shards"},
+    {"pattern.minimum-ha.nodes", Severity::Error, minimumHaNodes, "clustering, patterns"},
+    {"pattern.minimum-ha.roles", Severity::Error, minimumHaRoles, "clustering, patterns"},
+    {"pattern.minimum-ha.split-brain", Severity::Hint, splitBrain, "clustering, split brain"},
+    {"node.offset.below-stock", Severity::Warning, offsetBelowStock, "ports, port offset"},
+    {"cluster.domain.empty", Severity::Error, domainEmpty, "clustering, domain"},
+    {"cluster.domain.blanks", Severity::Warning, domainBlanks, "clustering, domain"},
 };
 
 } // namespace

@@ -3,8 +3,6 @@
 #include "validate/rules.h"
 #include "validate/ruletools.h"
 
-#include <array>
-
 namespace das {
 
 namespace {
@@ -111,14 +109,14 @@ void configPathShared(const RuleInput &input, Issues &issues)
                     [usual](ClusterPlan &plan) { plan.registry.configPath = usual; }});
 }
 
-constexpr std::array kDatabaseRules{
-    Rule{"database.name.missing", Severity::Error, inCluster<nameMissing>, "databases, purposes"},
-    Rule{"database.event-store.missing", Severity::Error, inCluster<eventStoreMissing>,
-         "databases, purposes"},
-    Rule{"database.embedded", Severity::Error, inCluster<sharedIsEmbedded>, "databases, purposes"},
-    Rule{"database.name.invalid", Severity::Error, nameInvalid, "databases, jdbc url"},
-    Rule{"database.name.shared", Severity::Hint, nameShared, "databases, purposes"},
-    Rule{"registry.config-path", Severity::Hint, configPathShared, "registry, config registry"},
+constexpr Rule kDatabaseRules[] = {
+    {"database.name.missing", Severity::Error, inCluster<nameMissing>, "databases, purposes"},
+    {"database.event-store.missing", Severity::Error, inCluster<eventStoreMissing>,
+     "databases, purposes"},
+    {"database.embedded", Severity::Error, inCluster<sharedIsEmbedded>, "databases, purposes"},
+    {"database.name.invalid", Severity::Error, nameInvalid, "databases, jdbc url"},
+    {"database.name.shared", Severity::Hint, nameShared, "databases, purposes"},
+    {"registry.config-path", Severity::Hint, configPathShared, "registry, config registry"},
 };
 
 } // namespace

@@ -5,7 +5,6 @@
 #include "validate/ruletools.h"
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
@@ -75,11 +74,11 @@ void jarUnreadable(const RuleInput &input, Issues &issues)
     }
 }
 
-constexpr std::array kJarRules{
-    Rule{"jar.unreadable", Severity::Warning, jarUnreadable, "databases, drivers"},
-    Rule{"mysql.driver-jar.not-a-driver", Severity::Error, driverIsNone, "databases, drivers"},
-    Rule{"sync.client-jars.no-bundle", Severity::Error, clientIsNoBundle,
-         "subversion, client libraries"},
+constexpr Rule kJarRules[] = {
+    {"jar.unreadable", Severity::Warning, jarUnreadable, "databases, drivers"},
+    {"mysql.driver-jar.not-a-driver", Severity::Error, driverIsNone, "databases, drivers"},
+    {"sync.client-jars.no-bundle", Severity::Error, clientIsNoBundle,
+     "subversion, client libraries"},
 };
 
 } // namespace

@@ -8,7 +8,6 @@
 #include <QSet>
 
 #include <algorithm>
-#include <array>
 #include <functional>
 
 namespace das {
@@ -52,6 +51,18 @@ void eachMySql(const RuleInput &input, Issues &issues)
             check({input, connection, issues});
 }
 
+/// The shared databases that the plan needs on it.
+QList<Database> sharedOn(const Server &at)
+{
+    QList<Database> databases;
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        const Database &database = at.input.plan.databases.*shared.member;
+        if (shared.counts(at.input.plan) && &at.input.plan.connectionOf(database) == &at.connection)
+            databases.append(database);
+    }
+    return databases;
+}
+
 /// Whether a database is on it that gives no URL of its own.
 bool needsHost(const Server &at)
 {
@@ -63,11 +74,7 @@ bool needsHost(const Server &at)
     if (!local.isEmbedded && !local.connection.isEmpty() && !haveOwnUrls &&
         &plan.connectionOf(local) == &at.connection)
         return true;
-    return std::ranges::any_of(sharedDatabases(), [&](const SharedDatabase &shared) {
-        const Database &database = plan.databases.*shared.member;
-        return shared.counts(plan) && database.url.isEmpty() &&
-               &plan.connectionOf(database) == &at.connection;
-    });
+    return std::ranges::any_of(sharedOn(at), &QString::isEmpty, &Database::url);
 }
 
 const QLatin1StringView kOldClass{"com.mysql.jdbc.Driver"};
@@ -124,11 +131,8 @@ void hostUnused(const Server &at)
         return;
     const QString host = at.connection.host.section(u',', 0, 0).section(u':', 0, 0).trimmed();
     QStringList urls;
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.counts(plan) &&
-            &plan.connectionOf(plan.databases.*shared.member) == &at.connection)
-            urls.append(jdbcUrl(plan, plan.databases.*shared.member));
-    }
+    for (const Database &database : sharedOn(at))
+        urls.append(jdbcUrl(plan, database));
     if (!urls.isEmpty() && urls.filter(host).isEmpty())
         at.add("host"_L1, Text::tr("The host %1 is not used").arg(host),
                Text::tr("The databases have JDBC URLs of their own."),
@@ -149,15 +153,11 @@ void hostsDropped(const Server &at)
 /// databases, sql server).
 void encryptionUnset(const Server &at)
 {
-    const DatabaseConnection &connection = at.connection;
-    const auto leavesItOpen = [&](const SharedDatabase &shared) {
-        const Database &database = at.input.plan.databases.*shared.member;
-        return shared.counts(at.input.plan) &&
-               &at.input.plan.connectionOf(database) == &connection &&
-               !jdbcUrl(at.input.plan, database).contains("encrypt="_L1, Qt::CaseInsensitive);
+    const auto leavesItOpen = [&at](const Database &database) {
+        return !jdbcUrl(at.input.plan, database).contains("encrypt="_L1, Qt::CaseInsensitive);
     };
-    if (connection.type->name != "sqlserver"_L1 || at.driver().version < QVersionNumber(10, 2) ||
-        std::ranges::none_of(sharedDatabases(), leavesItOpen))
+    if (at.connection.type->name != "sqlserver"_L1 || at.driver().version < QVersionNumber(10, 2) ||
+        std::ranges::none_of(sharedOn(at), leavesItOpen))
         return;
     at.add("urlOptions"_L1, Text::tr("%1 rejects self-signed certificates").arg(at.driver().name()),
            {}, byHand(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));
@@ -411,52 +411,47 @@ void serviceMissing(const Server &at)
                byHand(Text::tr("Enter the service name or SID")));
 }
 
-constexpr std::array kMySqlRules{
-    Rule{"mysql.host.missing", Severity::Error, eachConnection<hostMissing>, "databases, jdbc url"},
-    Rule{"mysql.host.invalid", Severity::Error, eachConnection<hostInvalid>, "databases, jdbc url"},
-    Rule{"mysql.host.loopback", Severity::Error, eachConnection<hostLoopback>,
-         "databases, jdbc url"},
-    Rule{"database.host.unused", Severity::Warning, eachConnection<hostUnused>,
-         "databases, jdbc url"},
-    Rule{"database.host.several", Severity::Error, eachConnection<hostsDropped>,
-         "databases, several hosts"},
-    Rule{"database.encryption.unset", Severity::Warning, eachConnection<encryptionUnset>,
-         "databases, sql server"},
-    Rule{"database.unsupported", Severity::Hint, eachConnection<kindUnsupported>,
-         "databases, servers"},
-    Rule{"mysql.port.range", Severity::Error, eachConnection<portRange>, "databases, jdbc url"},
-    Rule{"mysql.user.missing", Severity::Error, eachConnection<userMissing>, "databases, sign-in"},
-    Rule{"mysql.url-options.secret", Severity::Error, eachConnection<optionsSecret>,
-         "databases, sign-in"},
-    Rule{"database.url.secret", Severity::Error, eachConnection<urlSecret>, "databases, sign-in"},
-    Rule{"mysql.url-options.leading", Severity::Error, eachConnection<optionsLeading>,
-         "databases, jdbc url"},
-    Rule{"mysql.url-options.escaped", Severity::Error, eachConnection<optionsEscaped>,
-         "databases, jdbc url"},
-    Rule{"mysql.url-options.malformed", Severity::Error, eachMySql<optionsMalformed>,
-         "databases, jdbc url"},
-    Rule{"mysql.url-options.rewrite", Severity::Error, eachMySql<rewriteBatched<false>>,
-         "databases, batched statements"},
-    Rule{"mysql.url-options.rewrite-large", Severity::Warning, eachMySql<rewriteBatched<true>>,
-         "databases, batched statements"},
-    Rule{"mysql.driver.mariadb", Severity::Error, eachMySql<driverMariaDb>,
-         "databases, mariadb driver"},
-    Rule{"mysql.driver.mariadb-options", Severity::Warning, eachMySql<mariaDbOptions>,
-         "databases, mariadb driver"},
-    Rule{"database.driver-class.other", Severity::Error, eachConnection<classOfOthers>,
-         "databases, drivers"},
-    Rule{"mysql.driver-class.unknown", Severity::Warning, eachMySql<classUnknown>,
-         "databases, drivers"},
-    Rule{"mysql.driver-class.old-name", Severity::Warning, eachMySql<classOldName>,
-         "databases, drivers"},
-    Rule{"mysql.driver-class.too-new", Severity::Error, eachMySql<classNotInJar>,
-         "databases, drivers"},
-    Rule{"database.service.missing", Severity::Error, eachConnection<serviceMissing>,
-         "databases, jdbc url"},
-    Rule{"mysql.driver-jar.missing", Severity::Hint, eachConnection<jarMissing>,
-         "databases, drivers"},
-    Rule{"mysql.driver-jar.not-a-jar", Severity::Error, eachConnection<jarIsNone>,
-         "databases, drivers"},
+constexpr Rule kMySqlRules[] = {
+    {"mysql.host.missing", Severity::Error, eachConnection<hostMissing>, "databases, jdbc url"},
+    {"mysql.host.invalid", Severity::Error, eachConnection<hostInvalid>, "databases, jdbc url"},
+    {"mysql.host.loopback", Severity::Error, eachConnection<hostLoopback>, "databases, jdbc url"},
+    {"database.host.unused", Severity::Warning, eachConnection<hostUnused>, "databases, jdbc url"},
+    {"database.host.several", Severity::Error, eachConnection<hostsDropped>,
+     "databases, several hosts"},
+    {"database.encryption.unset", Severity::Warning, eachConnection<encryptionUnset>,
+     "databases, sql server"},
+    {"database.unsupported", Severity::Hint, eachConnection<kindUnsupported>, "databases, servers"},
+    {"mysql.port.range", Severity::Error, eachConnection<portRange>, "databases, jdbc url"},
+    {"mysql.user.missing", Severity::Error, eachConnection<userMissing>, "databases, sign-in"},
+    {"mysql.url-options.secret", Severity::Error, eachConnection<optionsSecret>,
+     "databases, sign-in"},
+    {"database.url.secret", Severity::Error, eachConnection<urlSecret>, "databases, sign-in"},
+    {"mysql.url-options.leading", Severity::Error, eachConnection<optionsLeading>,
+     "databases, jdbc url"},
+    {"mysql.url-options.escaped", Severity::Error, eachConnection<optionsEscaped>,
+     "databases, jdbc url"},
+    {"mysql.url-options.malformed", Severity::Error, eachMySql<optionsMalformed>,
+     "databases, jdbc url"},
+    {"mysql.url-options.rewrite", Severity::Error, eachMySql<rewriteBatched<false>>,
+     "databases, batched statements"},
+    {"mysql.url-options.rewrite-large", Severity::Warning, eachMySql<rewriteBatched<true>>,
+     "databases, batched statements"},
+    {"mysql.driver.mariadb", Severity::Error, eachMySql<driverMariaDb>,
+     "databases, mariadb driver"},
+    {"mysql.driver.mariadb-options", Severity::Warning, eachMySql<mariaDbOptions>,
+     "databases, mariadb driver"},
+    {"database.driver-class.other", Severity::Error, eachConnection<classOfOthers>,
+     "databases, drivers"},
+    {"mysql.driver-class.unknown", Severity::Warning, eachMySql<classUnknown>,
+     "databases, drivers"},
+    {"mysql.driver-class.old-name", Severity::Warning, eachMySql<classOldName>,
+     "databases, drivers"},
+    {"mysql.driver-class.too-new", Severity::Error, eachMySql<classNotInJar>, "databases, drivers"},
+    {"database.service.missing", Severity::Error, eachConnection<serviceMissing>,
+     "databases, jdbc url"},
+    {"mysql.driver-jar.missing", Severity::Hint, eachConnection<jarMissing>, "databases, drivers"},
+    {"mysql.driver-jar.not-a-jar", Severity::Error, eachConnection<jarIsNone>,
+     "databases, drivers"},
 };
 
 } // namespace

@@ -7,7 +7,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
@@ -349,18 +348,16 @@ void likeUnknown(const ClusterPlan &plan, qsizetype index, Issues &issues)
 }
 
 /// Every launcher begins with 256 MB (facts: launcher, heap size).
-void heapSizeInvalid(const RuleInput &input, Issues &issues)
+void heapSizeInvalid(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     constexpr int kLeast = 256;
-    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const QString &size = input.plan.nodes[i].heapSize;
-        if (!size.isEmpty() && megabytesOf(size) < kLeast)
-            issues.add(nodeKey(i, "heapSize"_L1),
-                       Text::tr("The heap size of %1 is not valid: %2")
-                           .arg(nodeLabel(input.plan, i), size),
-                       Text::tr("Java needs at least 256m to start the server."),
-                       byHand(Text::tr("Enter a heap size such as 4g or 2048m")));
-    }
+    const QString &size = plan.nodes[index].heapSize;
+    if (!size.isEmpty() && megabytesOf(size) < kLeast)
+        issues.add(
+            nodeKey(index, "heapSize"_L1),
+            Text::tr("The heap size of %1 is not valid: %2").arg(nodeLabel(plan, index), size),
+            Text::tr("Java needs at least 256m to start the server."),
+            byHand(Text::tr("Enter a heap size such as 4g or 2048m")));
 }
 
 /// Those with snapshots were set up by others, with more than the plan says.
@@ -382,38 +379,33 @@ void likeMissing(const RuleInput &input, Issues &issues)
     }
 }
 
-constexpr std::array kNodeRules{
-    Rule{"node.id.invalid", Severity::Error, eachNode<idInvalid>, "clustering, node names"},
-    Rule{"node.id.duplicate", Severity::Error, idDuplicate, "clustering, node names"},
-    Rule{"node.ip.missing", Severity::Error, eachNode<ipMissing>, "clustering, addresses"},
-    Rule{"node.ip.loopback", Severity::Error, eachNode<ipLoopback>, "clustering, addresses"},
-    Rule{"node.ip.unusable", Severity::Error, eachNode<ipUnusable>, "clustering, addresses"},
-    Rule{"node.ip.not-ip", Severity::Error, eachNode<ipIsName>, "clustering, addresses"},
-    Rule{"node.host-name.missing", Severity::Warning, eachNode<hostNameMissing>,
-         "clustering, host names"},
-    Rule{"node.host-name.invalid", Severity::Error, eachNode<hostNameInvalid>,
-         "clustering, host names"},
-    Rule{"node.host-name.duplicate", Severity::Hint, hostNameDuplicate, "clustering, host names"},
-    Rule{"node.home.missing", Severity::Hint, eachNode<homeMissing>,
-         "launcher, installation folder"},
-    Rule{"node.home.not-absolute", Severity::Error, eachNode<homeNotAbsolute>,
-         "launcher, installation folder"},
-    Rule{"node.home.blank", Severity::Error, eachNode<homeWithBlank>,
-         "launcher, installation folder"},
-    Rule{"node.home.shared", Severity::Error, eachNode<homeShared>, "launcher, process id"},
-    Rule{"node.heap-size.invalid", Severity::Error, heapSizeInvalid, "launcher, heap size"},
-    Rule{"node.like.unknown", Severity::Error, eachNode<likeUnknown>, "files, own files of a node"},
-    Rule{"node.like.missing", Severity::Warning, likeMissing, "files, own files of a node"},
-    Rule{"node.database.missing", Severity::Error, eachNode<databaseMissing>,
-         "registry, local registry"},
-    Rule{"node.database.invalid", Severity::Error, eachNode<databaseInvalid>,
-         "databases, jdbc url"},
-    Rule{"node.database.shared", Severity::Error, eachNode<databaseShared>,
-         "registry, local registry"},
-    Rule{"node.database.of-cluster", Severity::Error, eachNode<databaseIsClusters>,
-         "registry, local registry"},
-    Rule{"node.database.secret", Severity::Error, eachNode<databaseUrlSecret>,
-         "databases, sign-in"},
+constexpr Rule kNodeRules[] = {
+    {"node.id.invalid", Severity::Error, eachNode<idInvalid>, "clustering, node names"},
+    {"node.id.duplicate", Severity::Error, idDuplicate, "clustering, node names"},
+    {"node.ip.missing", Severity::Error, eachNode<ipMissing>, "clustering, addresses"},
+    {"node.ip.loopback", Severity::Error, eachNode<ipLoopback>, "clustering, addresses"},
+    {"node.ip.unusable", Severity::Error, eachNode<ipUnusable>, "clustering, addresses"},
+    {"node.ip.not-ip", Severity::Error, eachNode<ipIsName>, "clustering, addresses"},
+    {"node.host-name.missing", Severity::Warning, eachNode<hostNameMissing>,
+     "clustering, host names"},
+    {"node.host-name.invalid", Severity::Error, eachNode<hostNameInvalid>,
+     "clustering, host names"},
+    {"node.host-name.duplicate", Severity::Hint, hostNameDuplicate, "clustering, host names"},
+    {"node.home.missing", Severity::Hint, eachNode<homeMissing>, "launcher, installation folder"},
+    {"node.home.not-absolute", Severity::Error, eachNode<homeNotAbsolute>,
+     "launcher, installation folder"},
+    {"node.home.blank", Severity::Error, eachNode<homeWithBlank>, "launcher, installation folder"},
+    {"node.home.shared", Severity::Error, eachNode<homeShared>, "launcher, process id"},
+    {"node.heap-size.invalid", Severity::Error, eachNode<heapSizeInvalid>, "launcher, heap size"},
+    {"node.like.unknown", Severity::Error, eachNode<likeUnknown>, "files, own files of a node"},
+    {"node.like.missing", Severity::Warning, likeMissing, "files, own files of a node"},
+    {"node.database.missing", Severity::Error, eachNode<databaseMissing>,
+     "registry, local registry"},
+    {"node.database.invalid", Severity::Error, eachNode<databaseInvalid>, "databases, jdbc url"},
+    {"node.database.shared", Severity::Error, eachNode<databaseShared>, "registry, local registry"},
+    {"node.database.of-cluster", Severity::Error, eachNode<databaseIsClusters>,
+     "registry, local registry"},
+    {"node.database.secret", Severity::Error, eachNode<databaseUrlSecret>, "databases, sign-in"},
 };
 
 } // namespace

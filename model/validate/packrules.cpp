@@ -6,7 +6,6 @@
 #include "validate/ruletools.h"
 
 #include <algorithm>
-#include <array>
 #include <vector>
 
 namespace das {
@@ -337,29 +336,26 @@ QList<Lack> lacksOf(const RuleInput &input, const std::vector<SurveyedPack> &pac
     return lacks;
 }
 
-void driverMissing(const RuleInput &input, const DatabaseConnection &connection, Issues &issues)
-{
-    const std::vector<SurveyedPack> packs = packsOf(input);
-    const auto driverOf = [&](const SurveyedPack &pack) {
-        const bool isThere = pack.survey.drivers.contains(connection.type->name);
-        return isThere ? QString() : QString(connection.type->title);
-    };
-    for (const Lack &lack : lacksOf(input, packs, driverOf)) {
-        issues.add(
-            lack.where(connectionKey(connection, "driverJar"_L1)),
-            (lack.isOfOne() ? Text::tr("%1 has no %2 driver") : Text::tr("%1 have no %2 driver"))
-                .arg(lack.who(input.plan), lack.what),
-            Text::tr(
-                "This version loads the %1 driver from %2. Without it, no datasource connects.")
-                .arg(connection.type->jar, input.profile->driverFolder),
-            driverFix(input, connection));
-    }
-}
-
 void driversMissing(const RuleInput &input, Issues &issues)
 {
-    for (const DatabaseConnection &connection : withoutDriver(input.plan))
-        driverMissing(input, connection, issues);
+    for (const DatabaseConnection &connection : withoutDriver(input.plan)) {
+        const std::vector<SurveyedPack> packs = packsOf(input);
+        const auto driverOf = [&](const SurveyedPack &pack) {
+            const bool isThere = pack.survey.drivers.contains(connection.type->name);
+            return isThere ? QString() : QString(connection.type->title);
+        };
+        for (const Lack &lack : lacksOf(input, packs, driverOf)) {
+            issues.add(
+                lack.where(connectionKey(connection, "driverJar"_L1)),
+                (lack.isOfOne() ? Text::tr("%1 has no %2 driver")
+                                : Text::tr("%1 have no %2 driver"))
+                    .arg(lack.who(input.plan), lack.what),
+                Text::tr(
+                    "This version loads the %1 driver from %2. Without it, no datasource connects.")
+                    .arg(connection.type->jar, input.profile->driverFolder),
+                driverFix(input, connection));
+        }
+    }
 }
 
 /// An `svn` on the PATH is no way out: of 1.10 or newer it makes a committing node that commits no
@@ -383,23 +379,23 @@ void svnClientMissing(const RuleInput &input, Issues &issues)
     }
 }
 
-constexpr std::array kPackRules{
-    Rule{"pack.unusable", Severity::Error, sourceUnusable, "versions, product packs"},
-    Rule{"pack.product", Severity::Error, sourceOfOther, "versions, product packs"},
-    Rule{"pack.incomplete", Severity::Error, sourceIncomplete, "versions, product packs"},
-    Rule{"pack.home", Severity::Warning, homeUnusable, "versions, product packs"},
-    Rule{"pack.node-id", Severity::Warning, nodeId, "event store, node id"},
-    Rule{"pack.pid", Severity::Warning, processId, "launcher, process id"},
-    Rule{"pack.hazelcast", Severity::Warning, hazelcastXml, "clustering, hazelcast.xml"},
-    Rule{"pack.datasources", Severity::Warning, copiesOfDataSources, "files, datasource files"},
-    Rule{"pack.store-queries", Severity::Warning, storeQueriesMissing, "databases, older settings"},
-    Rule{"pack.membership", Severity::Warning, membershipUnknown, "clustering, members"},
-    Rule{"pack.quorum", Severity::Hint, quorumMember, "clustering, split brain"},
-    Rule{"pack.mount", Severity::Warning, mountMoves, "registry, changed mounts"},
-    Rule{"pack.mail", Severity::Warning, mailDiffers, "event processing, alerts"},
-    Rule{"pack.configured", Severity::Warning, configured, "versions, product packs"},
-    Rule{"pack.driver", Severity::Warning, driversMissing, "databases, drivers"},
-    Rule{"pack.svn-client", Severity::Warning, svnClientMissing, "subversion, client libraries"},
+constexpr Rule kPackRules[] = {
+    {"pack.unusable", Severity::Error, sourceUnusable, "versions, product packs"},
+    {"pack.product", Severity::Error, sourceOfOther, "versions, product packs"},
+    {"pack.incomplete", Severity::Error, sourceIncomplete, "versions, product packs"},
+    {"pack.home", Severity::Warning, homeUnusable, "versions, product packs"},
+    {"pack.node-id", Severity::Warning, nodeId, "event store, node id"},
+    {"pack.pid", Severity::Warning, processId, "launcher, process id"},
+    {"pack.hazelcast", Severity::Warning, hazelcastXml, "clustering, hazelcast.xml"},
+    {"pack.datasources", Severity::Warning, copiesOfDataSources, "files, datasource files"},
+    {"pack.store-queries", Severity::Warning, storeQueriesMissing, "databases, older settings"},
+    {"pack.membership", Severity::Warning, membershipUnknown, "clustering, members"},
+    {"pack.quorum", Severity::Hint, quorumMember, "clustering, split brain"},
+    {"pack.mount", Severity::Warning, mountMoves, "registry, changed mounts"},
+    {"pack.mail", Severity::Warning, mailDiffers, "event processing, alerts"},
+    {"pack.configured", Severity::Warning, configured, "versions, product packs"},
+    {"pack.driver", Severity::Warning, driversMissing, "databases, drivers"},
+    {"pack.svn-client", Severity::Warning, svnClientMissing, "subversion, client libraries"},
 };
 
 } // namespace

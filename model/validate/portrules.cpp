@@ -6,7 +6,6 @@
 #include <QSet>
 
 #include <algorithm>
-#include <array>
 #include <optional>
 
 namespace das {
@@ -92,12 +91,6 @@ Fix offsetFix(const RuleInput &input, qsizetype index)
                    index, [value = *offset](NodePlan &node) { node.portOffset = value; });
 }
 
-/// By Hazelcast port where that is what is in the way, else by offset.
-bool isAboutHazelcast(const NodePlan &node, const QList<int> &numbers)
-{
-    return numbers.contains(node.port);
-}
-
 void portRange(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
@@ -157,7 +150,8 @@ void portsTwice(const RuleInput &input, Issues &issues)
         const QList<int> numbers = numbersTwice(input.ports[i]);
         if (numbers.isEmpty())
             continue;
-        const bool hazelcast = isAboutHazelcast(node, numbers);
+        // By Hazelcast port where that is what is in the way, else by offset.
+        const bool hazelcast = numbers.contains(node.port);
         issues.add(nodeKey(i, hazelcast ? "port"_L1 : "portOffset"_L1),
                    Text::tr("%1 opens %2 twice").arg(nodeLabel(input.plan, i), listed(numbers)),
                    Text::tr("Two of its services use this port."),
@@ -165,72 +159,59 @@ void portsTwice(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Two nodes of one machine and what they both open.
-struct Meeting {
-    qsizetype left = 0;
-    qsizetype right = 0;
-    QList<Collision> collisions = {};
-};
-
 /// "receiver1 and receiver2 both open 192.168.48.205:10005 (JMX registry, HA management)"
-QString meetingText(const RuleInput &input, const Meeting &meeting)
+QString meetingText(const ClusterPlan &plan, qsizetype leftNode, qsizetype rightNode,
+                    const QList<Collision> &collisions)
 {
-    const Collision &first = meeting.collisions.first();
+    const Collision &first = collisions.first();
     const QString what = first.left->what == first.right->what
                              ? first.left->what
                              : first.left->what + u", "_s + first.right->what;
-    const QString place = u"%1:%2 (%3)"_s.arg(input.plan.nodes[meeting.right].ip,
-                                              QString::number(first.number()), what);
-    const QString left = nodeLabel(input.plan, meeting.left);
-    const QString right = nodeLabel(input.plan, meeting.right);
-    const qsizetype further = numbersOf(meeting.collisions).size() - 1;
+    const QString place =
+        u"%1:%2 (%3)"_s.arg(plan.nodes[rightNode].ip, QString::number(first.number()), what);
+    const QString left = nodeLabel(plan, leftNode);
+    const QString right = nodeLabel(plan, rightNode);
+    const qsizetype further = numbersOf(collisions).size() - 1;
     if (further == 0)
         return Text::tr("%1 and %2 both open %3").arg(left, right, place);
     return Text::tr("%1 and %2 both open %3, and further ports: %4")
         .arg(left, right, place, QString::number(further));
 }
 
-/// No offset moves a Hazelcast port, so that one is the wrong one.
-void tellHazelcast(const RuleInput &input, const Meeting &meeting, qsizetype wrong, Issues &issues)
-{
-    issues.add(nodeKey(wrong, "port"_L1), meetingText(input, meeting),
-               Text::tr("No other service on the host may use the cluster port. The port offset "
-                        "does not change it."),
-               portFix(input, wrong));
-}
-
-void tellOffset(const RuleInput &input, const Meeting &meeting, Issues &issues)
-{
-    issues.add(nodeKey(meeting.right, "portOffset"_L1), meetingText(input, meeting),
-               Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
-                        "need different port offsets.")
-                   .arg(listed(numbersOf(meeting.collisions))),
-               offsetFix(input, meeting.right));
-}
-
 /// Two nodes of one machine; `told` are the ports that were named beside an earlier node.
 void pairCollides(const RuleInput &input, qsizetype left, qsizetype right, QSet<int> &told,
                   Issues &issues)
 {
-    Meeting ofLeftHazelcast{left, right};
-    Meeting ofRightHazelcast{left, right};
-    Meeting ofOffsets{left, right};
+    QList<Collision> ofLeftHazelcast;
+    QList<Collision> ofRightHazelcast;
+    QList<Collision> ofOffsets;
     for (const Collision &collision : collisionsOf(input.ports[left], input.ports[right])) {
         if (isHazelcast(*collision.left))
-            ofLeftHazelcast.collisions.append(collision);
+            ofLeftHazelcast.append(collision);
         else if (isHazelcast(*collision.right))
-            ofRightHazelcast.collisions.append(collision);
+            ofRightHazelcast.append(collision);
         else if (!told.contains(collision.number()))
-            ofOffsets.collisions.append(collision);
+            ofOffsets.append(collision);
     }
-    for (const int number : numbersOf(ofOffsets.collisions))
+    for (const int number : numbersOf(ofOffsets))
         told.insert(number);
-    if (!ofLeftHazelcast.collisions.isEmpty())
-        tellHazelcast(input, ofLeftHazelcast, left, issues);
-    if (!ofRightHazelcast.collisions.isEmpty())
-        tellHazelcast(input, ofRightHazelcast, right, issues);
-    if (!ofOffsets.collisions.isEmpty())
-        tellOffset(input, ofOffsets, issues);
+    // No offset moves a Hazelcast port, so that one is the wrong one.
+    const auto tellHazelcast = [&](const QList<Collision> &collisions, qsizetype wrong) {
+        if (!collisions.isEmpty())
+            issues.add(
+                nodeKey(wrong, "port"_L1), meetingText(input.plan, left, right, collisions),
+                Text::tr("No other service on the host may use the cluster port. The port offset "
+                         "does not change it."),
+                portFix(input, wrong));
+    };
+    tellHazelcast(ofLeftHazelcast, left);
+    tellHazelcast(ofRightHazelcast, right);
+    if (!ofOffsets.isEmpty())
+        issues.add(nodeKey(right, "portOffset"_L1), meetingText(input.plan, left, right, ofOffsets),
+                   Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
+                            "need different port offsets.")
+                       .arg(listed(numbersOf(ofOffsets))),
+                   offsetFix(input, right));
 }
 
 /// Every pair on one machine. Where several nodes meet on the same ports, each is named once,
@@ -247,12 +228,12 @@ void portsCollide(const RuleInput &input, Issues &issues)
     }
 }
 
-constexpr std::array kPortRules{
-    Rule{"node.port.range", Severity::Error, portRange, "ports, port offset"},
-    Rule{"cluster.port.shared", Severity::Error, portShared, "clustering, port"},
-    Rule{"node.offset.range", Severity::Error, offsetRange, "ports, port offset"},
-    Rule{"node.ports.twice", Severity::Error, portsTwice, "ports, collisions"},
-    Rule{"node.ports.collide", Severity::Error, portsCollide, "ports, collisions"},
+constexpr Rule kPortRules[] = {
+    {"node.port.range", Severity::Error, portRange, "ports, port offset"},
+    {"cluster.port.shared", Severity::Error, portShared, "clustering, port"},
+    {"node.offset.range", Severity::Error, offsetRange, "ports, port offset"},
+    {"node.ports.twice", Severity::Error, portsTwice, "ports, collisions"},
+    {"node.ports.collide", Severity::Error, portsCollide, "ports, collisions"},
 };
 
 } // namespace

@@ -5,7 +5,6 @@
 #include <QDir>
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
@@ -99,15 +98,14 @@ void linkShared(const RuleInput &input, Issues &issues)
             }
 }
 
-constexpr std::array kSparkRules{
-    Rule{"spark.master-count.too-many", Severity::Error, mastersTooMany, "spark, masters"},
-    Rule{"spark.master-count.too-few", Severity::Error, mastersTooFew, "spark, masters"},
-    Rule{"spark.master-count.single", Severity::Hint, masterSingle, "spark, masters"},
-    Rule{"spark.symbolic-link.not-absolute", Severity::Error, linkNotAbsolute,
-         "spark, symbolic link"},
-    Rule{"spark.symbolic-link.missing", Severity::Error, linkMissing, "spark, symbolic link"},
-    Rule{"spark.symbolic-link.is-home", Severity::Error, linkIsHome, "spark, symbolic link"},
-    Rule{"spark.symbolic-link.shared", Severity::Warning, linkShared, "spark, symbolic link"},
+constexpr Rule kSparkRules[] = {
+    {"spark.master-count.too-many", Severity::Error, mastersTooMany, "spark, masters"},
+    {"spark.master-count.too-few", Severity::Error, mastersTooFew, "spark, masters"},
+    {"spark.master-count.single", Severity::Hint, masterSingle, "spark, masters"},
+    {"spark.symbolic-link.not-absolute", Severity::Error, linkNotAbsolute, "spark, symbolic link"},
+    {"spark.symbolic-link.missing", Severity::Error, linkMissing, "spark, symbolic link"},
+    {"spark.symbolic-link.is-home", Severity::Error, linkIsHome, "spark, symbolic link"},
+    {"spark.symbolic-link.shared", Severity::Warning, linkShared, "spark, symbolic link"},
 };
 
 } // namespace

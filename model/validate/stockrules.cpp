@@ -4,8 +4,6 @@
 
 #include <QLocale>
 
-#include <array>
-
 namespace das {
 
 namespace {
@@ -92,11 +90,11 @@ void certificate(const RuleInput &input, Issues &issues)
         ownKey());
 }
 
-constexpr std::array kStockRules{
-    Rule{"pack.administrator", Severity::Hint, administrator, "registry, administrator"},
-    Rule{"pack.key", Severity::Hint, keystore, "vault, keystore"},
-    Rule{"pack.key-password", Severity::Hint, keystorePassword, "vault, keystore"},
-    Rule{"pack.certificate", Severity::Warning, certificate, "vault, keystore"},
+constexpr Rule kStockRules[] = {
+    {"pack.administrator", Severity::Hint, administrator, "registry, administrator"},
+    {"pack.key", Severity::Hint, keystore, "vault, keystore"},
+    {"pack.key-password", Severity::Hint, keystorePassword, "vault, keystore"},
+    {"pack.certificate", Severity::Warning, certificate, "vault, keystore"},
 };
 
 } // namespace

@@ -7,7 +7,6 @@
 #include <QUrl>
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
@@ -261,22 +260,22 @@ void hostAddressLoopback(const RuleInput &input, Issues &issues)
                        byHand(Text::tr("Enter the address, as seen from the nodes")));
 }
 
-constexpr std::array kStoreRules{
-    Rule{"hbase.quorum.empty", Severity::Error, quorumEmpty, "event store, hbase"},
-    Rule{"hbase.quorum.invalid", Severity::Error, quorumInvalid, "event store, hbase"},
-    Rule{"hbase.quorum.duplicate", Severity::Warning, quorumDuplicate, "event store, hbase"},
-    Rule{"hbase.quorum.even", Severity::Hint, quorumEven, "event store, hbase"},
-    Rule{"hbase.zookeeper-port.range", Severity::Error, zookeeperPort, "event store, hbase"},
-    Rule{"hbase.master.format", Severity::Error, masterFormat, "event store, hbase"},
-    Rule{"hdfs.missing", Severity::Error, hdfsMissing, "event store, hdfs"},
-    Rule{"hdfs.format", Severity::Error, hdfsFormat, "event store, hdfs"},
-    Rule{"hdfs.unused", Severity::Hint, hdfsUnused, "event store, hdfs"},
-    Rule{"hdfs.data-dir.not-absolute", Severity::Error, dataDirNotAbsolute, "event store, hdfs"},
-    Rule{"hosts.unlisted", Severity::Warning, hostUnlisted, "clustering, host names"},
-    Rule{"hosts.name.invalid", Severity::Error, hostNameInvalid, "clustering, host names"},
-    Rule{"hosts.name.duplicate", Severity::Error, hostDuplicate, "clustering, host names"},
-    Rule{"hosts.address.invalid", Severity::Error, hostAddressInvalid, "clustering, host names"},
-    Rule{"hosts.address.loopback", Severity::Error, hostAddressLoopback, "clustering, host names"},
+constexpr Rule kStoreRules[] = {
+    {"hbase.quorum.empty", Severity::Error, quorumEmpty, "event store, hbase"},
+    {"hbase.quorum.invalid", Severity::Error, quorumInvalid, "event store, hbase"},
+    {"hbase.quorum.duplicate", Severity::Warning, quorumDuplicate, "event store, hbase"},
+    {"hbase.quorum.even", Severity::Hint, quorumEven, "event store, hbase"},
+    {"hbase.zookeeper-port.range", Severity::Error, zookeeperPort, "event store, hbase"},
+    {"hbase.master.format", Severity::Error, masterFormat, "event store, hbase"},
+    {"hdfs.missing", Severity::Error, hdfsMissing, "event store, hdfs"},
+    {"hdfs.format", Severity::Error, hdfsFormat, "event store, hdfs"},
+    {"hdfs.unused", Severity::Hint, hdfsUnused, "event store, hdfs"},
+    {"hdfs.data-dir.not-absolute", Severity::Error, dataDirNotAbsolute, "event store, hdfs"},
+    {"hosts.unlisted", Severity::Warning, hostUnlisted, "clustering, host names"},
+    {"hosts.name.invalid", Severity::Error, hostNameInvalid, "clustering, host names"},
+    {"hosts.name.duplicate", Severity::Error, hostDuplicate, "clustering, host names"},
+    {"hosts.address.invalid", Severity::Error, hostAddressInvalid, "clustering, host names"},
+    {"hosts.address.loopback", Severity::Error, hostAddressLoopback, "clustering, host names"},
 };
 
 } // namespace

@@ -5,7 +5,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
@@ -167,22 +166,22 @@ void jarsIncomplete(const RuleInput &input, Issues &issues)
                    missing.join(u", "_s), svnClientFix(input));
 }
 
-constexpr std::array kSyncRules{
-    Rule{"sync.none", Severity::Hint, noSync, "subversion, synchronizer"},
-    Rule{"sync.url.missing", Severity::Error, urlMissing, "subversion, repository"},
-    Rule{"sync.url.no-scheme", Severity::Error, urlNoScheme, "subversion, repository"},
-    Rule{"sync.url.svn-ssh", Severity::Error, urlSsh, "subversion, repository"},
-    Rule{"sync.url.scheme", Severity::Error, urlScheme, "subversion, repository"},
-    Rule{"sync.url.placeholder", Severity::Error, urlPlaceholder, "subversion, repository"},
-    Rule{"sync.url.credentials", Severity::Error, urlCredentials, "subversion, repository"},
-    Rule{"sync.user.missing", Severity::Warning, userMissing, "subversion, repository"},
-    Rule{"sync.commit-node.missing", Severity::Error, committerMissing, "subversion, synchronizer"},
-    Rule{"sync.commit-node.unknown", Severity::Error, committerUnknown, "subversion, synchronizer"},
-    Rule{"sync.commit-node.not-a-receiver", Severity::Warning, committerNoReceiver,
-         "subversion, synchronizer"},
-    Rule{"sync.client-jars.missing", Severity::Hint, jarsMissing, "subversion, client libraries"},
-    Rule{"sync.client-jars.incomplete", Severity::Warning, jarsIncomplete,
-         "subversion, client libraries"},
+constexpr Rule kSyncRules[] = {
+    {"sync.none", Severity::Hint, noSync, "subversion, synchronizer"},
+    {"sync.url.missing", Severity::Error, urlMissing, "subversion, repository"},
+    {"sync.url.no-scheme", Severity::Error, urlNoScheme, "subversion, repository"},
+    {"sync.url.svn-ssh", Severity::Error, urlSsh, "subversion, repository"},
+    {"sync.url.scheme", Severity::Error, urlScheme, "subversion, repository"},
+    {"sync.url.placeholder", Severity::Error, urlPlaceholder, "subversion, repository"},
+    {"sync.url.credentials", Severity::Error, urlCredentials, "subversion, repository"},
+    {"sync.user.missing", Severity::Warning, userMissing, "subversion, repository"},
+    {"sync.commit-node.missing", Severity::Error, committerMissing, "subversion, synchronizer"},
+    {"sync.commit-node.unknown", Severity::Error, committerUnknown, "subversion, synchronizer"},
+    {"sync.commit-node.not-a-receiver", Severity::Warning, committerNoReceiver,
+     "subversion, synchronizer"},
+    {"sync.client-jars.missing", Severity::Hint, jarsMissing, "subversion, client libraries"},
+    {"sync.client-jars.incomplete", Severity::Warning, jarsIncomplete,
+     "subversion, client libraries"},
 };
 
 } // namespace

@@ -6,7 +6,6 @@
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <array>
 
 namespace das {
 
@@ -115,12 +114,12 @@ void ipv6Address(const RuleInput &input, Issues &issues)
     });
 }
 
-constexpr std::array kTextRules{
-    Rule{"text.placeholder", Severity::Error, placeholder, "files, values"},
-    Rule{"text.control-character", Severity::Error, controlCharacter, "files, values"},
-    Rule{"text.blanks", Severity::Error, outerBlanks, "files, values"},
-    Rule{"address.ipv6", Severity::Error, ipv6Address<false>, "launcher, ipv4"},
-    Rule{"node.ip.ipv6", Severity::Error, ipv6Address<true>, "launcher, ipv4"},
+constexpr Rule kTextRules[] = {
+    {"text.placeholder", Severity::Error, placeholder, "files, values"},
+    {"text.control-character", Severity::Error, controlCharacter, "files, values"},
+    {"text.blanks", Severity::Error, outerBlanks, "files, values"},
+    {"address.ipv6", Severity::Error, ipv6Address<false>, "launcher, ipv4"},
+    {"node.ip.ipv6", Severity::Error, ipv6Address<true>, "launcher, ipv4"},
 };
 
 } // namespace
