@@ -6,8 +6,6 @@
 
 namespace das {
 
-using namespace std::chrono_literals;
-
 namespace {
 
 /// One that reports nothing.
@@ -32,7 +30,7 @@ Result<> createOnServer(const ProbeInput &input, std::chrono::milliseconds budge
 }
 
 /// For some sixty statements on a server whose disk has other work to do.
-constexpr std::chrono::milliseconds kScriptBudget = 2min;
+constexpr std::chrono::milliseconds kScriptBudget = std::chrono::minutes(2);
 
 /// What makes the tables of all purposes that share a database, each script once.
 Result<QStringList> statementsFor(const ProbeInput &input, const TableScripts &scripts,
