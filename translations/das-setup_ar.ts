@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ar" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7956,6 +7949,10 @@
     <message>
         <source>Pack not found</source>
         <translation>الحزمة غير موجودة</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
     </message>
 </context>
 <context>

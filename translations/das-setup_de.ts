@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="de" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>Im Pack fehlt %1, das die Tabellen anlegt: Geben Sie als „source“ das ganze Pack an, wie es heruntergeladen wurde</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7888,6 +7881,10 @@
     <message>
         <source>Pack not found</source>
         <translation>Pack nicht gefunden</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">Im Pack fehlt %1, das die Tabellen anlegt: Geben Sie als „source“ das ganze Pack an, wie es heruntergeladen wurde</translation>
     </message>
 </context>
 <context>

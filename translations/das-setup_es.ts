@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="es" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>La distribución no tiene %1, que crea las tablas: indique en «source» la distribución completa tal como se descargó</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7888,6 +7881,10 @@
     <message>
         <source>Pack not found</source>
         <translation>Distribución no encontrada</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">La distribución no tiene %1, que crea las tablas: indique en «source» la distribución completa tal como se descargó</translation>
     </message>
 </context>
 <context>

@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="fr" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>Le pack n’a pas %1, qui crée les tables&#xa0;: indiquez dans «&#xa0;source&#xa0;» le pack entier tel que téléchargé</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7888,6 +7881,10 @@
     <message>
         <source>Pack not found</source>
         <translation>Pack introuvable</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">Le pack n’a pas %1, qui crée les tables&#xa0;: indiquez dans «&#xa0;source&#xa0;» le pack entier tel que téléchargé</translation>
     </message>
 </context>
 <context>

@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ja" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7871,6 +7864,10 @@
     <message>
         <source>Pack not found</source>
         <translation>パックがありません</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
     </message>
 </context>
 <context>

@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="si" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>වගු සාදන %1 ඇසුරුමේ නැත: බාගත කළ පරිදිම සම්පූර්ණ ඇසුරුම “source” ලෙස දෙන්න</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7888,6 +7881,10 @@
     <message>
         <source>Pack not found</source>
         <translation>ඇසුරුම හමු නොවීය</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">වගු සාදන %1 ඇසුරුමේ නැත: බාගත කළ පරිදිම සම්පූර්ණ ඇසුරුම “source” ලෙස දෙන්න</translation>
     </message>
 </context>
 <context>

@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ta" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>அட்டவணைகளை உருவாக்கும் %1 தொகுப்பில் இல்லை: பதிவிறக்கியபடியே முழுத் தொகுப்பை “source” ஆகக் குறிப்பிடவும்</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7888,6 +7881,10 @@
     <message>
         <source>Pack not found</source>
         <translation>தொகுப்பு காணப்படவில்லை</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">அட்டவணைகளை உருவாக்கும் %1 தொகுப்பில் இல்லை: பதிவிறக்கியபடியே முழுத் தொகுப்பை “source” ஆகக் குறிப்பிடவும்</translation>
     </message>
 </context>
 <context>

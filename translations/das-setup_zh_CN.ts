@@ -2,13 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
 <context>
-    <name>Text</name>
-    <message>
-        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation>安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
-    </message>
-</context>
-<context>
     <name>das</name>
     <message>
         <source>the installation folder of %1 is missing; add its &quot;home&quot; to the plan, or create bundles</source>
@@ -7871,6 +7864,10 @@
     <message>
         <source>Pack not found</source>
         <translation>未找到安装包</translation>
+    </message>
+    <message>
+        <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
+        <translation type="unfinished">安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
     </message>
 </context>
 <context>

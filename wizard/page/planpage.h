@@ -40,17 +40,18 @@ struct PageHeading {
 ///         {
 ///             m_form = addForm();                   // scrolls, never sideways
 ///             FormRow *row = m_form->addRow();
-///             row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s); // key,
-///             objectName row->setExplanation(tr("One master is active, the others are on
-///             standby.")); m_form->addRow()->addLine({u"spark/symbolicLink"_s,
-///             u"sparkSymbolicLinkEdit"_s});
+///             row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
+///             row->setExplanation(tr("One master is active, the others are on standby."));
 ///         }
 ///         StepStatus status() const override
 ///         {
 ///             return {.summary = tr("%n Spark master(s)", nullptr, plan().spark.masterCount)};
 ///         }
+///         QString helpText() const override { return tr("What F1 says. Each page needs it."); }
 ///     protected:
 ///         void load(const ClusterPlan &plan) override { m_form->load(plan); }
+///     private:
+///         Form *m_form = nullptr;
 ///     };
 ///
 /// A table page adds its table to body() with a stretch of 1 and a IssueStrip below it, and
