@@ -7952,7 +7952,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
+        <translation>لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
     </message>
 </context>
 <context>

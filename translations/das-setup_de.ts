@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">Im Pack fehlt %1, das die Tabellen anlegt: Geben Sie als „source“ das ganze Pack an, wie es heruntergeladen wurde</translation>
+        <translation>Im Pack fehlt %1, das die Tabellen anlegt: Geben Sie als „source“ das ganze Pack an, wie es heruntergeladen wurde</translation>
     </message>
 </context>
 <context>

@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">La distribución no tiene %1, que crea las tablas: indique en «source» la distribución completa tal como se descargó</translation>
+        <translation>La distribución no tiene %1, que crea las tablas: indique en «source» la distribución completa tal como se descargó</translation>
     </message>
 </context>
 <context>

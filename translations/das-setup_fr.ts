@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">Le pack n’a pas %1, qui crée les tables&#xa0;: indiquez dans «&#xa0;source&#xa0;» le pack entier tel que téléchargé</translation>
+        <translation>Le pack n’a pas %1, qui crée les tables&#xa0;: indiquez dans «&#xa0;source&#xa0;» le pack entier tel que téléchargé</translation>
     </message>
 </context>
 <context>

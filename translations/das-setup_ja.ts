@@ -7867,7 +7867,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
+        <translation>テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
     </message>
 </context>
 <context>

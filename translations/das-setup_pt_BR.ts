@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">O pacote não tem %1, que cria as tabelas: indique em “source” o pacote inteiro como foi baixado</translation>
+        <translation>O pacote não tem %1, que cria as tabelas: indique em “source” o pacote inteiro como foi baixado</translation>
     </message>
 </context>
 <context>

@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">වගු සාදන %1 ඇසුරුමේ නැත: බාගත කළ පරිදිම සම්පූර්ණ ඇසුරුම “source” ලෙස දෙන්න</translation>
+        <translation>වගු සාදන %1 ඇසුරුමේ නැත: බාගත කළ පරිදිම සම්පූර්ණ ඇසුරුම “source” ලෙස දෙන්න</translation>
     </message>
 </context>
 <context>

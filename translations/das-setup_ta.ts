@@ -7884,7 +7884,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">அட்டவணைகளை உருவாக்கும் %1 தொகுப்பில் இல்லை: பதிவிறக்கியபடியே முழுத் தொகுப்பை “source” ஆகக் குறிப்பிடவும்</translation>
+        <translation>அட்டவணைகளை உருவாக்கும் %1 தொகுப்பில் இல்லை: பதிவிறக்கியபடியே முழுத் தொகுப்பை “source” ஆகக் குறிப்பிடவும்</translation>
     </message>
 </context>
 <context>

@@ -7867,7 +7867,7 @@
     </message>
     <message>
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
-        <translation type="unfinished">安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
+        <translation>安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
     </message>
 </context>
 <context>
