@@ -64,8 +64,9 @@ void ProbeRun::report(const QString &check, ProbeStatus status, const QString &s
     const std::chrono::milliseconds took(now - m_lastReportMs);
     m_lastReportMs = now;
     m_reported.append(check);
-    m_sink({m_task.probe, check, known->title, m_task.target, m_task.where, status, summary, hint,
-            facts, took});
+    if (m_sink)
+        m_sink({m_task.probe, check, known->title, m_task.target, m_task.where, status, summary,
+                hint, facts, took});
 }
 
 void ProbeRun::skipRest(const QString &why)

@@ -96,7 +96,7 @@ class ProbeRun {
 public:
     using Sink = std::function<void(const ProbeReport &)>;
 
-    /// Without a sink nothing may be reported.
+    /// Without a sink its reports go nowhere.
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
              CancelCheck isCancelled = {});
 
