@@ -47,7 +47,7 @@ struct PageHeading {
 ///         {
 ///             return {.summary = tr("%n Spark master(s)", nullptr, plan().spark.masterCount)};
 ///         }
-///         QString helpText() const override { return tr("What F1 says. Each page needs it."); }
+///         QString helpText() const override { return tr("The help of F1. Each page needs one."); }
 ///     protected:
 ///         void load(const ClusterPlan &plan) override { m_form->load(plan); }
 ///     private:
