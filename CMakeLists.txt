@@ -67,22 +67,30 @@ endif()
 # Below the folder that CPack takes for one of public libraries.
 set(DAS_PLUGIN_DIR ${CMAKE_INSTALL_LIBDIR}/das-setup/plugins)
 
-# das_add_plugin(PROGRAM NAME SOURCE LIBRARY): what the programs load when they first need it, since LIBRARY takes long to
-# load. PROGRAM is the one whose package has it.
+# das_add_helper(PROGRAM TARGET): puts a plugin or a program where the programs look for it. PROGRAM is the one whose package has it.
 add_custom_target(das_plugins)
+function(das_add_helper program name)
+    set(folder ${PROJECT_BINARY_DIR}/${DAS_PLUGIN_DIR})
+    set_target_properties(${name} PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${folder} RUNTIME_OUTPUT_DIRECTORY ${folder})
+    if(UNIX AND NOT APPLE)
+        set_target_properties(${name} PROPERTIES INSTALL_RPATH "") # it uses the libraries of the system
+    endif()
+    install(TARGETS ${name} DESTINATION ${DAS_PLUGIN_DIR} COMPONENT ${program})
+    if(APPLE)
+        install(TARGETS ${name} DESTINATION das-setup-wizard.app/Contents/${DAS_PLUGIN_DIR} COMPONENT das-setup-wizard)
+    endif()
+    add_dependencies(das_plugins ${name})
+endfunction()
+
+# das_add_plugin(PROGRAM NAME SOURCE LIBRARY): what the programs load when they first need it, since LIBRARY takes long to load.
 function(das_add_plugin program name source library)
     add_library(${name} MODULE ${source})
     target_link_libraries(${name} PRIVATE ${library} das_options)
     if(UNIX AND NOT APPLE)
         target_link_options(${name} PRIVATE LINKER:--exclude-libs,ALL)
-        set_target_properties(${name} PROPERTIES INSTALL_RPATH "") # it uses the libraries of the system
     endif()
-    set_target_properties(${name} PROPERTIES AUTOMOC ON PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/${DAS_PLUGIN_DIR})
-    install(TARGETS ${name} LIBRARY DESTINATION ${DAS_PLUGIN_DIR} COMPONENT ${program})
-    if(APPLE)
-        install(TARGETS ${name} LIBRARY DESTINATION das-setup-wizard.app/Contents/${DAS_PLUGIN_DIR} COMPONENT das-setup-wizard)
-    endif()
-    add_dependencies(das_plugins ${name})
+    set_target_properties(${name} PROPERTIES AUTOMOC ON PREFIX "")
+    das_add_helper(${program} ${name})
 endfunction()
 
 add_subdirectory(resources)

@@ -1,7 +1,6 @@
 #include "cli/cli.h"
 #include "keyring/desktopkeyring.h"
 #include "plan/secrets.h"
-#include "probe/sql/sqlchild.h"
 #include "support/languages.h"
 
 #include <QCoreApplication>
@@ -31,8 +30,6 @@ void keepFreedMemory()
 
 int main(int argc, char *argv[])
 {
-    if (const std::optional<int> exitCode = das::runSqlChild(argc, argv))
-        return *exitCode;
     keepFreedMemory();
     const QCoreApplication application(argc, argv);
     std::signal(SIGPIPE, SIG_IGN); // a reader that went away is told as a full disk is

@@ -3,7 +3,6 @@
 #include "look/fontconfiguration.h"
 #include "page/planpage.h"
 #include "plan/secrets.h"
-#include "probe/sql/sqlchild.h"
 #include "session/plansession.h"
 #include "session/rememberedpasswords.h"
 #include "session/startplan.h"
@@ -103,8 +102,6 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 
 int main(int argc, char *argv[])
 {
-    if (const std::optional<int> exitCode = das::runSqlChild(argc, argv))
-        return *exitCode;
     // das-setup reads them; a file manager that is opened from here has no use for them.
     das::clearEnvironment();
     const std::future<void> fonts = das::readFontConfiguration();

@@ -12,6 +12,8 @@ lintian --allow-root --fail-on error,warning \
 # Control flow integrity needs start files that have it, which Debian lacks.
 hardening-check --nocfprotection build/release/app/das-setup build/release/app/das-setup-wizard \
     build/release/lib/das-setup/plugins/*.so
+# Its one call that could be fortified reads one byte, which the compiler proves to fit.
+hardening-check --nocfprotection --nofortify build/release/lib/das-setup/plugins/das-sql
 
 version=$(dpkg-deb -f build/release/packages/das-setup_*.deb Version)
 for file in packaging/debian/changelog packaging/desktop/*.metainfo.xml; do

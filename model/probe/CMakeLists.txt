@@ -6,7 +6,6 @@ add_library(das_probe STATIC
     probescope.cpp
     probestate.cpp
     services.cpp
-    sql/sqlchild.cpp
 )
 target_link_libraries(das_probe PUBLIC das_model PRIVATE das_options Qt6::Concurrent)
 target_precompile_headers(das_probe REUSE_FROM das_support)
@@ -78,8 +77,12 @@ target_precompile_headers(das_services PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
 
 das_add_plugin(das-setup das-services servicesplugin.cpp das_services)
-# Loaded by a process of its own alone.
-das_add_plugin(das-setup das-sql sql/sqlplugin.cpp "das_probe;Qt6::Sql")
+
+# The helper program that the plugin starts for Qt SQL.
+add_executable(das-sql sql/sqlmain.cpp)
+target_include_directories(das-sql PRIVATE ..)
+target_link_libraries(das-sql PRIVATE Qt6::Sql das_options)
+das_add_helper(das-setup das-sql)
 
 # Tries the plan's own JDBC driver where Java is found; without a JDK here that test is left out.
 find_package(Java 1.8 QUIET COMPONENTS Development)

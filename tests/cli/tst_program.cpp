@@ -62,10 +62,10 @@ private slots:
             QVERIFY2(!libraries.out.contains(other), libraries.out.constData());
     }
 
-    void it_is_also_the_process_that_asks_databases()
+    void a_helper_program_asks_databases()
     {
         QProcess process;
-        process.start(kProgram, {u"sql-sessions"_s});
+        process.start(QFileInfo(kProgram).path() + u"/../lib/das-setup/plugins/das-sql"_s, {});
         process.write("{\"driver\": \"QNONE\"}\n"); // the end of its input would end it
         QVERIFY(process.waitForFinished());
         QCOMPARE(process.readAllStandardOutput(), "{\"noDriver\":true}\n");

@@ -2,7 +2,6 @@
 #include "plan/databaseservers.h"
 #include "plan/sampleplan.h"
 #include "probe/databases/preparation.h"
-#include "probe/sql/sqlchild.h"
 #include "profile/profilecatalog.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
@@ -224,13 +223,5 @@ private slots:
 
 } // namespace das
 
-int main(int argc, char *argv[])
-{
-    // As both programs do.
-    if (const std::optional<int> exitCode = das::runSqlChild(argc, argv))
-        return *exitCode;
-    const QCoreApplication application(argc, argv);
-    das::TestCreateTables test;
-    return QTest::qExec(&test, argc, argv);
-}
+QTEST_GUILESS_MAIN(das::TestCreateTables)
 #include "tst_createtables.moc"

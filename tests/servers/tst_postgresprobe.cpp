@@ -4,7 +4,6 @@
 #include "probe/databases/preparation.h"
 #include "probe/postgresql/postgresserver.h"
 #include "probe/probecatalog.h"
-#include "probe/sql/sqlchild.h"
 #include "probe/sql/sqlclient.h"
 #include "profile/profilecatalog.h"
 #include "support/actor.h"
@@ -554,13 +553,5 @@ private:
 
 } // namespace das
 
-int main(int argc, char *argv[])
-{
-    // As both programs do.
-    if (const std::optional<int> exitCode = das::runSqlChild(argc, argv))
-        return *exitCode;
-    const QCoreApplication application(argc, argv);
-    das::TestPostgresProbe test;
-    return QTest::qExec(&test, argc, argv);
-}
+QTEST_GUILESS_MAIN(das::TestPostgresProbe)
 #include "tst_postgresprobe.moc"

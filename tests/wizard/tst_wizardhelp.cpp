@@ -54,7 +54,6 @@ private slots:
     void aWrongCallIsExplained();
     void theManPageHasAll();
     void theShellsKnowAll();
-    void itAsksDatabasesWithoutADisplay();
 
 private:
     QSet<QString> m_options;
@@ -81,16 +80,6 @@ void TestWizardHelp::aWrongCallIsExplained()
     const Output option = run({u"--frob"_s});
     QCOMPARE(option.exitCode, 2);
     QVERIFY(option.err.contains(u"frob"_s));
-}
-
-void TestWizardHelp::itAsksDatabasesWithoutADisplay()
-{
-    QProcess process;
-    process.setProcessEnvironment(QProcessEnvironment());
-    process.start(QStringLiteral(DAS_SETUP_WIZARD_PROGRAM), {u"sql-sessions"_s});
-    process.write("{\"driver\": \"QNONE\"}\n");
-    QVERIFY(process.waitForFinished());
-    QCOMPARE(process.readAllStandardOutput(), "{\"noDriver\":true}\n");
 }
 
 void TestWizardHelp::theManPageHasAll()

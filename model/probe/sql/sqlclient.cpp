@@ -1,7 +1,7 @@
 #include "probe/sql/sqlclient.h"
 
 #include "probe/askprogram.h"
-#include "probe/sql/sqlchild.h"
+#include "support/plugin.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -67,11 +67,7 @@ Result<SqlReply> askBySql(const ProbeRun &run, const SqlRequest &request)
 {
     SqlReply reply;
     reply.answers.resize(request.sessions.size());
-    return askProgram(run,
-                      {QCoreApplication::applicationFilePath(),
-                       {kSqlChild},
-                       lineOf(request),
-                       plainEnvironment()},
+    return askProgram(run, {pluginFile(u"das-sql"_s), {}, lineOf(request), plainEnvironment()},
                       [&reply](const QByteArray &line) {
                           take(QJsonDocument::fromJson(line).object(), reply);
                       })

@@ -34,7 +34,7 @@ struct SqlReply {
     QList<SqlAnswer> answers; ///< one for each session
 };
 
-/// Asks in a process of its own (sqlchild.h), which ends with the run at the latest.
+/// Asks in a program of its own (sqlmain.cpp), which ends with the run at the latest.
 Result<SqlReply> askBySql(const ProbeRun &run, const SqlRequest &request);
 
 } // namespace das

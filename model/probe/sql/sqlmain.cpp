@@ -1,12 +1,29 @@
-#include "probe/sql/sqlsessions.h"
+// das-sql: sessions by Qt SQL. Its drivers block where nothing can end them, so this is a program
+// of its own, which sqlclient.h asks and ends.
+//
+// Reads one line of JSON: `driver`, `host`, `port`, `options`, and `sessions` {database, user,
+// password, statements}. Opens some sessions side by side, and runs the statements of each up to
+// the first that fails. Writes a line of JSON for each statement {session, rows}, for a failure
+// {session, error, code}, and where the driver is not installed {noDriver}.
+
 #include "support/literals.h"
 
+#include <QCoreApplication>
 #include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QSqlDatabase>
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QSqlRecord>
 #include <QThreadPool>
+
+#include <unistd.h>
+
+#include <functional>
+#include <iostream>
+#include <mutex>
+#include <thread>
 
 namespace das {
 
@@ -49,18 +66,14 @@ void runSession(QSqlDatabase &database, const QJsonObject &session,
     }
 }
 
-} // namespace
+void answer(const QJsonObject &line)
+{
+    static std::mutex oneByOne;
+    const std::lock_guard lock(oneByOne);
+    std::cout << QJsonDocument(line).toJson(QJsonDocument::Compact).toStdString() << std::endl;
+}
 
-class SqlPlugin : public QObject, public SqlSessions {
-    Q_OBJECT
-    Q_PLUGIN_METADATA(IID "io.github.das_setup.SqlSessions")
-    Q_INTERFACES(das::SqlSessions)
-
-public:
-    void run(const QJsonObject &request, const Answer &answer) const override;
-};
-
-void SqlPlugin::run(const QJsonObject &request, const Answer &answer) const
+void runSessions(const QJsonObject &request)
 {
     const QString driver = request[u"driver"_s].toString();
     if (!QSqlDatabase::isDriverAvailable(driver))
@@ -69,7 +82,7 @@ void SqlPlugin::run(const QJsonObject &request, const Answer &answer) const
     QThreadPool pool;
     pool.setMaxThreadCount(kAtOnce);
     for (int number = 0; number < sessions.size(); ++number) {
-        pool.start([&request, &answer, driver, number, session = sessions[number].toObject()] {
+        pool.start([&request, driver, number, session = sessions[number].toObject()] {
             const QString name = QString::number(number);
             {
                 QSqlDatabase database = QSqlDatabase::addDatabase(driver, name);
@@ -79,7 +92,7 @@ void SqlPlugin::run(const QJsonObject &request, const Answer &answer) const
                 database.setDatabaseName(session[u"database"_s].toString());
                 database.setUserName(session[u"user"_s].toString());
                 database.setPassword(session[u"password"_s].toString());
-                runSession(database, session, [&answer, number](QJsonObject line) {
+                runSession(database, session, [number](QJsonObject line) {
                     line.insert(u"session"_s, number);
                     answer(line);
                 });
@@ -87,9 +100,24 @@ void SqlPlugin::run(const QJsonObject &request, const Answer &answer) const
             QSqlDatabase::removeDatabase(name);
         });
     }
-    pool.waitForDone();
 }
+
+} // namespace
 
 } // namespace das
 
-#include "sqlplugin.moc"
+int main(int argc, char *argv[])
+{
+    const QCoreApplication application(argc, argv);
+    std::string request;
+    std::getline(std::cin, request);
+    // The end of the input means that whoever asked is gone; a driver that hangs would not notice.
+    std::thread([] {
+        char byte = 0;
+        while (::read(STDIN_FILENO, &byte, 1) > 0)
+            ;
+        ::_exit(1);
+    }).detach();
+    das::runSessions(QJsonDocument::fromJson(QByteArray::fromStdString(request)).object());
+    ::_exit(0); // at once, whatever the libraries of drivers have left to do
+}
