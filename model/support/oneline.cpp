@@ -1,6 +1,7 @@
 #include "support/oneline.h"
 
 #include "support/literals.h"
+#include "support/text.h"
 
 #include <algorithm>
 #include <utility>
@@ -62,6 +63,14 @@ QByteArray plainJson(const QByteArray &json)
             plain += c;
     }
     return plain.toUtf8();
+}
+
+QString firstNames(const QStringList &names, qsizetype most)
+{
+    const QString first = names.mid(0, most).join(u", "_s);
+    return names.size() <= most
+               ? first
+               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - most));
 }
 
 } // namespace das

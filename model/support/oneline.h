@@ -2,6 +2,7 @@
 
 #include <QByteArray>
 #include <QString>
+#include <QStringList>
 
 namespace das {
 
@@ -17,5 +18,8 @@ QString plainLines(QString text);
 
 /// The same JSON with an escape for each such character in its texts.
 QByteArray plainJson(const QByteArray &json);
+
+/// "a, b, c and 4 more": all names up to `most`, then how many follow.
+QString firstNames(const QStringList &names, qsizetype most);
 
 } // namespace das

@@ -1,5 +1,6 @@
 #include "validate/ruletools.h"
 
+#include "support/oneline.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -30,11 +31,7 @@ QString nodeLabel(const ClusterPlan &plan, qsizetype index)
 
 QString someOf(const QStringList &names)
 {
-    constexpr qsizetype kShown = 3;
-    if (names.size() <= kShown + 1)
-        return names.join(u", "_s);
-    return Text::tr("%1 and %2 more")
-        .arg(names.first(kShown).join(u", "_s), QString::number(names.size() - kShown));
+    return firstNames(names, names.size() == 4 ? 4 : 3); // "and 1 more" is no shorter
 }
 
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply)

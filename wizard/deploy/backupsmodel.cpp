@@ -1,5 +1,6 @@
 #include "deploy/backupsmodel.h"
 
+#include "support/oneline.h"
 #include "widgets/statedelegate.h"
 
 #include <QFileInfo>
@@ -8,8 +9,6 @@
 namespace das {
 
 namespace {
-
-constexpr qsizetype kMaxNamedNodes = 3;
 
 QString countOf(const BackupHome &home)
 {
@@ -43,11 +42,9 @@ QString pathsOf(const QList<RestoredFile> &files)
 QString namesOf(const QList<RestoredFile> &files)
 {
     QStringList names;
-    for (const RestoredFile &file : files.first(std::min(kMaxNamedNodes, files.size())))
+    for (const RestoredFile &file : files)
         names.append(QFileInfo(file.file.path).fileName());
-    const QString text = names.join(u", "_s);
-    const auto more = static_cast<int>(files.size() - names.size());
-    return more == 0 ? text : BackupsModel::tr("%1 and %n more", nullptr, more).arg(text);
+    return firstNames(names, 3);
 }
 
 QList<RestoredFile> editedFiles(const BackupHome &home)

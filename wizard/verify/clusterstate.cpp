@@ -1,5 +1,6 @@
 #include "verify/clusterstate.h"
 
+#include "support/oneline.h"
 #include "support/text.h"
 #include "verify/clusterlogs.h"
 
@@ -8,8 +9,6 @@
 namespace das {
 
 namespace {
-
-constexpr qsizetype kMaxNames = 8; ///< of nodes, in a sentence
 
 /// Two clusters, with a node that stands alone only if it runs.
 QString clustersText(const ClusterLogs &logs)
@@ -141,10 +140,7 @@ qsizetype startedNodes(const ClusterPlan &plan, const ClusterLogs &logs)
 
 QString namesText(const QStringList &names)
 {
-    const QString first = names.mid(0, kMaxNames).join(u", "_s);
-    return names.size() <= kMaxNames
-               ? first
-               : Text::tr("%1 and %2 more").arg(first, QString::number(names.size() - kMaxNames));
+    return firstNames(names, 8);
 }
 
 } // namespace das

@@ -2,6 +2,7 @@
 
 #include "export/databasesql.h"
 #include "probe/hostaddress.h"
+#include "support/oneline.h"
 #include "support/text.h"
 
 #include <QJsonArray>
@@ -95,11 +96,7 @@ QString localNumber(qsizetype value)
 
 QString listed(const QStringList &names)
 {
-    constexpr qsizetype kMaxCount = 5;
-    if (names.size() <= kMaxCount)
-        return names.join(u", "_s);
-    return Text::tr("%1 and %2 more")
-        .arg(names.first(kMaxCount).join(u", "_s), localNumber(names.size() - kMaxCount));
+    return firstNames(names, 5);
 }
 
 CheckResult databasesVerdict(const ProbeInput &input, const FoundDatabases &found)

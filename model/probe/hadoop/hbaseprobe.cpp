@@ -1,4 +1,5 @@
 #include "probe/probecatalog.h"
+#include "support/oneline.h"
 
 #include "probe/hadoop/hadooprpc.h"
 #include "probe/hadoop/hbaseregistry.h"
@@ -24,11 +25,7 @@ constexpr HadoopMethod kAskRegionServer{"AdminService", "GetServerInfo"};
 /// "a, b, c and 5 more".
 QString listText(const QStringList &items)
 {
-    constexpr qsizetype kShown = 3;
-    const QString shown = items.first(std::min(items.size(), kShown)).join(", "_L1);
-    return items.size() <= kShown
-               ? shown
-               : Text::tr("%1 and %2 more").arg(shown).arg(items.size() - kShown);
+    return firstNames(items, 3);
 }
 
 /// What is wrong with one of HBase's servers; an empty summary where nothing is.
