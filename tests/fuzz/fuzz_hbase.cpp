@@ -20,8 +20,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QByteArray bytes = fuzz::bytesOf(data, size);
     if (const auto server = parseHBaseServerName(QString::fromUtf8(bytes)))
         requireServer(*server);
-    if (const Result<HBaseMaster> master = parseHBaseMaster(bytes))
-        requireServer(master->server);
+    if (const Result<HBaseServer> master = parseHBaseMaster(bytes))
+        requireServer(*master);
     fuzz::require(parseHBaseVersion(bytes).size() <= bytes.size() &&
                       hbasePayload(bytes).size() <= bytes.size(),
                   u"a znode says no more than is in it"_s);

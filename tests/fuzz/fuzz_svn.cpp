@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
-    parseSvnGreeting(bytes);
+    isSvnGreeting(bytes);
     if (const std::optional<HttpHead> head = parseHttpHead(bytes)) {
         svnVersionIn(head->server);
         parseHttpDate(head->date);

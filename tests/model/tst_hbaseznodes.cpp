@@ -69,12 +69,12 @@ private slots:
     {
         QFETCH(const QByteArray, data);
         QFETCH(const QString, host);
-        const Result<HBaseMaster> master = parseHBaseMaster(data);
+        const Result<HBaseServer> master = parseHBaseMaster(data);
         QCOMPARE(master.has_value(), !host.isEmpty());
         if (!master)
             return;
-        QCOMPARE(master->server.host, host);
-        QCOMPARE(master->server.port, master->isText ? 60000 : 16000);
+        QCOMPARE(master->host, host);
+        QCOMPARE(master->port, master->isText ? 60000 : 16000);
         QTEST(master->isText, "isText");
     }
 
@@ -82,9 +82,9 @@ private slots:
     {
         const QByteArray good = masterData("hbase-master", 16000);
         for (qsizetype size = 0; size < good.size(); ++size) {
-            const Result<HBaseMaster> master = parseHBaseMaster(good.first(size));
+            const Result<HBaseServer> master = parseHBaseMaster(good.first(size));
             if (master)
-                QCOMPARE(master->server.host, u"hbase-master"_s);
+                QCOMPARE(master->host, u"hbase-master"_s);
         }
     }
 

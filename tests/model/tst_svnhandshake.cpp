@@ -49,26 +49,18 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("isGreeting");
-        QTest::addColumn<QStringList>("capabilities");
-        QTest::newRow("1.14") << "( success ( 2 2 ( ) ( edit-pipeline svndiff1 ) ) ) "_ba << true
-                              << QStringList{u"edit-pipeline"_s, u"svndiff1"_s};
-        QTest::newRow("mechanisms")
-            << "( success ( 1 2 ( ANONYMOUS CRAM-MD5 ) ( ) ) ) "_ba << true << QStringList();
-        QTest::newRow("cut off") << "( success ( 2 2 ( ) ( edit-pipeline "_ba << false
-                                 << QStringList();
-        QTest::newRow("failure") << "( failure ( ( 210005 4:none 0: 0 ) ) ) "_ba << false
-                                 << QStringList();
-        QTest::newRow("huge number")
-            << "( success ( 99999 99999 ( ) ( ) ) ) "_ba << false << QStringList();
-        QTest::newRow("empty") << QByteArray() << false << QStringList();
-        QTest::newRow("zero bytes") << QByteArray(64, '\0') << false << QStringList();
+        QTest::newRow("1.14") << "( success ( 2 2 ( ) ( edit-pipeline svndiff1 ) ) ) "_ba << true;
+        QTest::newRow("mechanisms") << "( success ( 1 2 ( ANONYMOUS CRAM-MD5 ) ( ) ) ) "_ba << true;
+        QTest::newRow("cut off") << "( success ( 2 2 ( ) ( edit-pipeline "_ba << false;
+        QTest::newRow("failure") << "( failure ( ( 210005 4:none 0: 0 ) ) ) "_ba << false;
+        QTest::newRow("huge number") << "( success ( 99999 99999 ( ) ( ) ) ) "_ba << false;
+        QTest::newRow("empty") << QByteArray() << false;
+        QTest::newRow("zero bytes") << QByteArray(64, '\0') << false;
     }
     void a_greeting_is_read()
     {
         QFETCH(const QByteArray, bytes);
-        const std::optional<SvnGreeting> greeting = parseSvnGreeting(bytes);
-        QTEST(greeting.has_value(), "isGreeting");
-        QTEST(greeting.value_or(SvnGreeting()).capabilities, "capabilities");
+        QTEST(isSvnGreeting(bytes), "isGreeting");
     }
 
     void a_head_is_read_data()

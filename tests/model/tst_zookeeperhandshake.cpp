@@ -59,26 +59,20 @@ private slots:
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("isRead");
-        QTest::addColumn<bool>("isReadOnly");
-        QTest::newRow("since 3.4") << answer() << true << false;
-        QTest::newRow("before 3.4") << answer("") << true << false;
-        QTest::newRow("read-only") << answer("01") << true << true;
-        QTest::newRow("too long") << answer("0000") << false << false;
-        QTest::newRow("cut") << answer().first(20) << false << false;
-        QTest::newRow("empty") << QByteArray() << false << false;
-        QTest::newRow("other version") << answer().replace(0, 1, "\x01") << false << false;
-        QTest::newRow("password of another size")
-            << answer().replace(19, 1, "\x7f") << false << false;
+        QTest::newRow("since 3.4") << answer() << true;
+        QTest::newRow("before 3.4") << answer("") << true;
+        QTest::newRow("read-only") << answer("01") << true;
+        QTest::newRow("too long") << answer("0000") << false;
+        QTest::newRow("cut") << answer().first(20) << false;
+        QTest::newRow("empty") << QByteArray() << false;
+        QTest::newRow("other version") << answer().replace(0, 1, "\x01") << false;
+        QTest::newRow("password of another size") << answer().replace(19, 1, "\x7f") << false;
     }
     void answers_are_read()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const bool, isRead);
-        QFETCH(const bool, isReadOnly);
-        const Result<ZooKeeperSessionReply> hello = parseZooKeeperSessionReply(bytes);
-        QCOMPARE(hello.has_value(), isRead);
-        if (isRead)
-            QVERIFY((*hello == ZooKeeperSessionReply{0x1234, 4000, isReadOnly}));
+        QCOMPARE(zooKeeperSessionId(bytes), isRead ? 0x1234 : 0);
     }
 
     void states_are_read_data()

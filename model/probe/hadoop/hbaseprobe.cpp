@@ -131,9 +131,8 @@ QJsonObject masterFacts(const HBaseRegistry &registry)
     QStringList waiting;
     for (const HBaseServer &server : registry.waitingMasters)
         waiting.append(hostPort(server.host, server.port));
-    return {
-        {u"activeMaster"_s, hostPort(registry.master->server.host, registry.master->server.port)},
-        {u"waitingMasters"_s, waiting.join(", "_L1)}};
+    return {{u"activeMaster"_s, hostPort(registry.master->host, registry.master->port)},
+            {u"waitingMasters"_s, waiting.join(", "_L1)}};
 }
 
 /// `planned`: "host:port" of the plan; may be empty.
@@ -142,7 +141,7 @@ void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &pl
     if (!registry.master)
         return run.report(u"master"_s, ProbeStatus::Failed, Text::tr("HBase has no active master"),
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
-    const HBaseServer &master = registry.master->server;
+    const HBaseServer &master = *registry.master;
     const QString name = hostPort(master.host, master.port);
     // One that says nothing leaves time for the region servers.
     ProbeRun part = run.part(std::chrono::milliseconds(run.remainingMs() / 2));

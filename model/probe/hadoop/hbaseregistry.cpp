@@ -108,14 +108,14 @@ Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
 }
 
 /// The server that a znode names; nothing where it is missing.
-Result<std::optional<HBaseMaster>> serverAt(ZooKeeperSession &session, const QString &path)
+Result<std::optional<HBaseServer>> serverAt(ZooKeeperSession &session, const QString &path)
 {
     const auto data = session.data(path);
     if (!data)
         return tl::unexpected(data.error());
     if (!*data)
         return std::nullopt;
-    const Result<HBaseMaster> server = parseHBaseMaster(**data);
+    const Result<HBaseServer> server = parseHBaseMaster(**data);
     if (!server)
         return fail(
             Text::tr("%1 in ZooKeeper cannot be read: %2").arg(path, server.error().message));
@@ -131,8 +131,7 @@ Result<> readMasters(ZooKeeperSession &session, HBaseRegistry &registry)
     const auto catalogue = serverAt(session, kHBaseParent + u"/meta-region-server"_s);
     if (!catalogue)
         return tl::unexpected(catalogue.error());
-    if (*catalogue)
-        registry.catalogue = (*catalogue)->server;
+    registry.catalogue = *catalogue;
     const Result<QStringList> waiting = namesBelow(session, kHBaseParent + u"/backup-masters"_s);
     if (!waiting)
         return tl::unexpected(waiting.error());
@@ -146,7 +145,7 @@ QStringList HBaseRegistry::hosts() const
 {
     QStringList names;
     if (master)
-        names.append(master->server.host);
+        names.append(master->host);
     for (const HBaseServer &server : waitingMasters + regionServers)
         names.append(server.host);
     names.removeDuplicates();
@@ -155,8 +154,7 @@ QStringList HBaseRegistry::hosts() const
 
 bool HBaseRegistry::isServed() const
 {
-    return catalogue &&
-           (regionServers.contains(*catalogue) || (master && master->server == *catalogue));
+    return catalogue && (regionServers.contains(*catalogue) || master == catalogue);
 }
 
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,

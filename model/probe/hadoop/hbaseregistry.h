@@ -14,7 +14,7 @@ inline constexpr QLatin1StringView kHBaseParent("/hbase");
 
 /// What HBase has written into ZooKeeper.
 struct HBaseRegistry {
-    std::optional<HBaseMaster> master;
+    std::optional<HBaseServer> master;
     QList<HBaseServer> waitingMasters;
     QList<HBaseServer> regionServers;
     std::optional<HBaseServer> catalogue; ///< who serves hbase:meta, or did before it fell

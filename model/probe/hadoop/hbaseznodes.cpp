@@ -59,7 +59,7 @@ QByteArray hbasePayload(const QByteArray &data)
     return data.mid(kHead + size);
 }
 
-Result<HBaseMaster> parseHBaseMaster(const QByteArray &data)
+Result<HBaseServer> parseHBaseMaster(const QByteArray &data)
 {
     if (const std::optional<QByteArray> message = protobufOf(data)) {
         wire::HBaseServerNode node;
@@ -67,7 +67,7 @@ Result<HBaseMaster> parseHBaseMaster(const QByteArray &data)
             const HBaseServer server{QString::fromStdString(node.server().host_name()),
                                      int(node.server().port()), qint64(node.server().start_code())};
             if (isHostName(server.host) && isPortOfServer(server.port))
-                return HBaseMaster{server, false};
+                return server;
         }
     }
     QByteArray text = hbasePayload(data);
@@ -75,7 +75,7 @@ Result<HBaseMaster> parseHBaseMaster(const QByteArray &data)
         text = text.mid(2);
     if (const auto server = parseHBaseServerName(
             QString::fromLatin1(text.first(std::min<qsizetype>(text.size(), 300)))))
-        return HBaseMaster{*server, true};
+        return HBaseServer{server->host, server->port, server->startCode, true};
     return fail(Text::tr("not the address of a server of HBase"));
 }
 

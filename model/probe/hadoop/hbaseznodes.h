@@ -15,13 +15,13 @@ struct HBaseServer {
     int port = 0;
     qint64 startCode = 0; ///< when it started, in milliseconds of Unix time
 
-    bool operator==(const HBaseServer &) const = default;
-};
+    bool isText = false; ///< written as HBase did up to 0.94, which no later client reads
 
-/// What the znode says that names the active master, or the server of the catalogue.
-struct HBaseMaster {
-    HBaseServer server;
-    bool isText = false; ///< as HBase wrote it up to 0.94, which no later client reads
+    /// However it is written.
+    bool operator==(const HBaseServer &other) const
+    {
+        return host == other.host && port == other.port && startCode == other.startCode;
+    }
 };
 
 /// "host,port,start code": how the znodes of region servers and of waiting masters are named.
@@ -32,7 +32,7 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name);
 QByteArray hbasePayload(const QByteArray &data);
 
 /// The content of /hbase/master, or of /hbase/meta-region-server.
-Result<HBaseMaster> parseHBaseMaster(const QByteArray &data);
+Result<HBaseServer> parseHBaseMaster(const QByteArray &data);
 
 /// The version that the znode of a region server gives; empty where it gives none.
 QString parseHBaseVersion(const QByteArray &data);

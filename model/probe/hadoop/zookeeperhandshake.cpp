@@ -83,16 +83,14 @@ Result<qsizetype> zooKeeperAnswerSize(const QByteArray &fourBytes)
     return fail(Text::tr("not a response of ZooKeeper"));
 }
 
-Result<ZooKeeperSessionReply> parseZooKeeperSessionReply(const QByteArray &answer)
+qint64 zooKeeperSessionId(const QByteArray &answer)
 {
     const char *bytes = answer.constData();
     if ((answer.size() != kShortAnswer && answer.size() != kLongAnswer) ||
         qFromBigEndian<qint32>(bytes) != 0 ||
         qFromBigEndian<qint32>(bytes + 16) != qint32(kPasswordSize))
-        return fail(Text::tr("not a response of ZooKeeper"));
-    return ZooKeeperSessionReply{qFromBigEndian<qint64>(bytes + 8),
-                                 qFromBigEndian<qint32>(bytes + 4),
-                                 answer.size() == kLongAnswer && answer.back() != '\0'};
+        return 0;
+    return qFromBigEndian<qint64>(bytes + 8);
 }
 
 Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &answer)
@@ -118,9 +116,7 @@ ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, i
         head = socket.read(4);
     if (socket.failure() == SocketFailure::None) {
         if (const Result<qsizetype> size = zooKeeperAnswerSize(head)) {
-            const Result<ZooKeeperSessionReply> hello =
-                parseZooKeeperSessionReply(socket.read(*size));
-            if (hello && hello->sessionId != 0) {
+            if (zooKeeperSessionId(socket.read(*size)) != 0) {
                 socket.write(goodbye());
                 return socket.address();
             }

@@ -8,15 +8,6 @@
 
 namespace das {
 
-/// What a ZooKeeper server answers to the request for a session.
-struct ZooKeeperSessionReply {
-    qint64 sessionId = 0;
-    int timeoutMs = 0;
-    bool isReadOnly = false; ///< the server has lost its quorum and serves readers only
-
-    bool operator==(const ZooKeeperSessionReply &) const = default;
-};
-
 /// What the command "srvr" says.
 struct ZooKeeperStatus {
     bool isServing = false;
@@ -33,8 +24,8 @@ QStringList quorumOf(const EventStorePlan &store);
 QByteArray zooKeeperRequest(int timeoutMs);
 /// The size of the answer that four bytes announce; an error if no ZooKeeper would send that.
 Result<qsizetype> zooKeeperAnswerSize(const QByteArray &fourBytes);
-/// The answer, without its length.
-Result<ZooKeeperSessionReply> parseZooKeeperSessionReply(const QByteArray &answer);
+/// The id of the session in an answer without its length; 0 if it has none, or is no such answer.
+qint64 zooKeeperSessionId(const QByteArray &answer);
 /// An error if the server does not answer that command, which it need not.
 Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &answer);
 

@@ -61,15 +61,11 @@ QString headerIn(const QString &head, QLatin1StringView name)
 
 } // namespace
 
-std::optional<SvnGreeting> parseSvnGreeting(const QByteArray &bytes)
+bool isSvnGreeting(const QByteArray &bytes)
 {
     static const QRegularExpression form(
-        u"\\A\\( success \\( (\\d{1,4}) (\\d{1,4}) \\( [^()]*\\) \\( ([^()]*)\\) \\) \\) \\z"_s);
-    const QRegularExpressionMatch match = form.match(QString::fromLatin1(bytes));
-    if (!match.hasMatch())
-        return {};
-    return SvnGreeting{match.captured(1).toInt(), match.captured(2).toInt(),
-                       match.captured(3).split(u' ', Qt::SkipEmptyParts)};
+        u"\\A\\( success \\( \\d{1,4} \\d{1,4} \\( [^()]*\\) \\( [^()]*\\) \\) \\) \\z"_s);
+    return form.match(QString::fromLatin1(bytes)).hasMatch();
 }
 
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes)
@@ -133,7 +129,7 @@ ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run
     const bool beginsRight = socket.connectToHost() && readFirstAnswer(socket, target, bytes);
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(protocol));
-    if (beginsRight && (target.scheme == "https"_L1 || parseSvnGreeting(bytes)))
+    if (beginsRight && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
         return SvnHandshake{socket.address(), {}, {}};
     if (const std::optional<HttpHead> head = parseHttpHead(bytes); beginsRight && head)
         return SvnHandshake{socket.address(), *head, QDateTime::currentDateTimeUtc()};

@@ -5,23 +5,13 @@
 
 #include <QByteArray>
 #include <QDateTime>
-#include <QStringList>
 
 #include <optional>
 
 namespace das {
 
-/// What svnserve says first.
-struct SvnGreeting {
-    int oldest = 0; ///< versions of the protocol
-    int newest = 0;
-    QStringList capabilities;
-
-    bool operator==(const SvnGreeting &) const = default;
-};
-
-/// Reads "( success ( 2 2 ( ) ( edit-pipeline ) ) ) "; nothing where the bytes are no greeting.
-std::optional<SvnGreeting> parseSvnGreeting(const QByteArray &bytes);
+/// Whether that is what svnserve says first: "( success ( 2 2 ( ) ( edit-pipeline ) ) ) ".
+bool isSvnGreeting(const QByteArray &bytes);
 
 /// The head of an answer over HTTP.
 struct HttpHead {

@@ -309,20 +309,17 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
 
 QString SvnSession::oldestVersion()
 {
-    struct Mark {
-        const char *capability;
-        QString version;
-    };
-    static const QList<Mark> marks{{SVN_RA_CAPABILITY_LIST, u"1.10"_s},
-                                   {SVN_RA_CAPABILITY_INHERITED_PROPS, u"1.8"_s},
-                                   {SVN_RA_CAPABILITY_ATOMIC_REVPROPS, u"1.7"_s},
-                                   {SVN_RA_CAPABILITY_MERGEINFO, u"1.5"_s}};
-    for (const Mark &mark : marks) {
+    static const QList<std::pair<const char *, QString>> marks{
+        {SVN_RA_CAPABILITY_LIST, u"1.10"_s},
+        {SVN_RA_CAPABILITY_INHERITED_PROPS, u"1.8"_s},
+        {SVN_RA_CAPABILITY_ATOMIC_REVPROPS, u"1.7"_s},
+        {SVN_RA_CAPABILITY_MERGEINFO, u"1.5"_s}};
+    for (const auto &[capability, version] : marks) {
         svn_boolean_t has = FALSE;
-        if (!keep(svn_ra_has_capability(m_session, &has, mark.capability, m_pool)))
+        if (!keep(svn_ra_has_capability(m_session, &has, capability, m_pool)))
             return {};
         if (has != FALSE)
-            return mark.version;
+            return version;
     }
     return u"1.0"_s;
 }
