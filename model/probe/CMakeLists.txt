@@ -16,13 +16,12 @@ pkg_check_modules(LIBSVN_RA REQUIRED IMPORTED_TARGET libsvn_ra)
 add_subdirectory(hadoop/wire)
 
 add_library(das_services STATIC
-    askprogram.cpp
+    blocking.cpp
     clockdifference.cpp
     hostaddress.cpp
     probecatalog.cpp
     probesocket.cpp
     relay.cpp
-    sidebyside.cpp
     databases/databasecheck.cpp
     databases/databaseplaces.cpp
     databases/databaseprobe.cpp
@@ -32,17 +31,14 @@ add_library(das_services STATIC
     hadoop/hbaseregistry.cpp
     hadoop/hbaseznodes.cpp
     hadoop/hdfsprobe.cpp
-    hadoop/namenode.cpp
     hadoop/zookeeperhandshake.cpp
     hadoop/zookeeperprobe.cpp
     hadoop/zookeepersession.cpp
-    hosts/hostnames.cpp
     hosts/hostsprobe.cpp
     hosts/localports.cpp
     jdbc/jdbcclient.cpp
     mysql/mysqlcreation.cpp
     mysql/mysqldriver.cpp
-    mysql/mysqlfault.cpp
     mysql/mysqlgrants.cpp
     mysql/mysqlgreeting.cpp
     mysql/mysqlprobe.cpp
@@ -51,10 +47,8 @@ add_library(das_services STATIC
     mysql/mysqlsession.cpp
     mysql/mysqlsettings.cpp
     mysql/mysqlsignin.cpp
-    mysql/mysqltables.cpp
     mysql/mysqltls.cpp
     postgresql/postgrescreation.cpp
-    postgresql/postgresgreeting.cpp
     postgresql/postgresprobe.cpp
     postgresql/postgresreader.cpp
     postgresql/postgresrelay.cpp
@@ -65,7 +59,6 @@ add_library(das_services STATIC
     svn/svnauth.cpp
     svn/svnhandshake.cpp
     svn/svnprobe.cpp
-    svn/svnrelay.cpp
     svn/svnsession.cpp
     svn/svntunnel.cpp
     svn/svnurl.cpp

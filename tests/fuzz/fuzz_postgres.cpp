@@ -1,6 +1,6 @@
 // Reads the first answer of a PostgreSQL server.
 #include "fuzz.h"
-#include "probe/postgresql/postgresgreeting.h"
+#include "probe/postgresql/postgressignin.h"
 
 using namespace das;
 using namespace Qt::StringLiterals;

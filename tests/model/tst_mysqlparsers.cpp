@@ -1,6 +1,6 @@
-#include "probe/mysql/mysqlfault.h"
 #include "probe/mysql/mysqlgrants.h"
 #include "probe/mysql/mysqlgreeting.h"
+#include "probe/mysql/mysqlsignin.h"
 #include "probe/mysql/mysqltls.h"
 #include "support/resultmacros.h"
 

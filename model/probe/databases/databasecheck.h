@@ -22,6 +22,19 @@ struct DatabaseCaller {
 
 /// Translates `words`, with %1 for the user, %2 for the server and %3 for what it said.
 QString faultText(const char *words, const QString &said, const DatabaseCaller &caller);
+/// A row of a table of a server's errors, with words for faultText().
+template <typename Mark>
+struct FaultWords {
+    QList<Mark> marks; ///< codes or SQL states, and parts of messages
+    const char *summary;
+    const char *hint;
+
+    ProbeFault fault(const QString &said, const DatabaseCaller &caller) const
+    {
+        return {faultText(summary, said, caller), faultText(hint, said, caller)};
+    }
+};
+
 /// The budget of the run was not enough for the server at `target`.
 ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
 /// A fault for people who asked for no report.

@@ -1,3 +1,4 @@
+#include "probe/blocking.h"
 #include "probe/probecatalog.h"
 #include "support/oneline.h"
 
@@ -6,7 +7,6 @@
 #include "probe/hadoop/zookeeperhandshake.h"
 #include "probe/hostaddress.h"
 #include "probe/probesocket.h"
-#include "probe/sidebyside.h"
 #include "support/text.h"
 
 #include <QVersionNumber>

@@ -1,8 +1,8 @@
 #include "probe/hadoop/hbaseregistry.h"
 
+#include "probe/blocking.h"
 #include "probe/hadoop/zookeeperhandshake.h"
 #include "probe/hadoop/zookeepersession.h"
-#include "probe/sidebyside.h"
 #include "support/text.h"
 
 #include <QMutex>

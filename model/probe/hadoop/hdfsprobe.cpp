@@ -1,10 +1,10 @@
+#include "probe/blocking.h"
+#include "probe/hadoop/hadooprpc.h"
 #include "probe/probecatalog.h"
 
-#include "probe/hadoop/namenode.h"
 #include "probe/hostaddress.h"
 
 #include "namenode.pb.h"
-#include "probe/sidebyside.h"
 #include "support/text.h"
 
 #include <QLocale>

@@ -1,6 +1,6 @@
 #include "probe/jdbc/jdbcclient.h"
 
-#include "probe/askprogram.h"
+#include "probe/blocking.h"
 #include "probe/databases/databaseplaces.h"
 #include "support/plugin.h"
 #include "support/text.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "probe/watchdog.h"
+#include "probe/blocking.h"
 
 #include <QList>
 #include <QString>

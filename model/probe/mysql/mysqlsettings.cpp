@@ -199,11 +199,10 @@ QList<CheckResult> readOnlyNotes(const MySqlServer &server)
              Text::tr("Enter the primary server, not a replica, or turn off read_only")}};
 }
 
-/// Beyond this the nodes and HBase fall out of step (facts: clustering, clocks).
-constexpr qint64 kHarmfulSeconds = 30;
-
+/// Beyond half a minute the nodes and HBase fall out of step (facts: clustering, clocks).
 QList<CheckResult> clockNotes(const MySqlServer &server)
 {
+    constexpr qint64 kHarmfulSeconds = 30;
     const qint64 seconds = std::abs(server.clockAheadSeconds);
     if (seconds <= kHarmfulSeconds)
         return {};

@@ -4,6 +4,10 @@
 #include "probe/probesocket.h"
 #include "support/text.h"
 
+#include <QList>
+
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -19,6 +23,92 @@ tl::unexpected<ProbeFault> otherProtocol(ProbeSocket &socket, const DatabaseConn
     return tl::unexpected(ProbeFault{
         Text::tr("%1 is not a MySQL server: %2").arg(databaseTarget(mysql), protocolOf(bytes, run)),
         Text::tr("Check the port; MySQL's is 3306 by default")});
+}
+
+/// Codes below 2000 and from 3000 on are the server's, those between the client library's.
+const QList<FaultWords<unsigned>> &faultWords()
+{
+    static const QList<FaultWords<unsigned>> words{
+        {{1045},
+         QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
+         QT_TRANSLATE_NOOP(
+             "das",
+             "Check both, and whether this user can connect from this computer. Response: %3")},
+        {{1698},
+         QT_TRANSLATE_NOOP("das", "%1 cannot sign in to %2 with a password"),
+         QT_TRANSLATE_NOOP("das", "This user exists only for local sign-in. Create a user with a "
+                                  "password for the cluster")},
+        {{1130},
+         QT_TRANSLATE_NOOP("das", "%2 does not allow connections from this computer"),
+         QT_TRANSLATE_NOOP("das", "Create the user for the addresses of all nodes and of this "
+                                  "computer: CREATE USER 'name'@'address'. Response: %3")},
+        {{1129},
+         QT_TRANSLATE_NOOP("das", "%2 blocks this computer after too many connection errors"),
+         QT_TRANSLATE_NOOP("das",
+                           "Run FLUSH HOSTS on the server, and increase max_connect_errors")},
+        {{1040, 1203, 1226},
+         QT_TRANSLATE_NOOP("das", "%2 has too many connections"),
+         QT_TRANSLATE_NOOP("das",
+                           "Increase max_connections, or the limit of the user. Response: %3")},
+        {{1044, 1142, 1227},
+         QT_TRANSLATE_NOOP("das", "%1 does not have the privileges on %2: %3"),
+         QT_TRANSLATE_NOOP(
+             "das", "Ask an administrator to run GRANT ALL PRIVILEGES ON database.* TO the user")},
+        {{1251, 1275, 2049},
+         QT_TRANSLATE_NOOP("das",
+                           "The password of %1 has an old format that is no longer supported"),
+         QT_TRANSLATE_NOOP("das", "Set the password again with old_passwords=0")},
+        {{1820, 1862},
+         QT_TRANSLATE_NOOP("das", "The password of %1 has expired"),
+         QT_TRANSLATE_NOOP("das", "Set a new password with ALTER USER, without expiry")},
+        {{3118, 3955, 4151},
+         QT_TRANSLATE_NOOP("das", "The user %1 is locked"),
+         QT_TRANSLATE_NOOP("das", "Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3")},
+        {{3159},
+         QT_TRANSLATE_NOOP("das", "%2 accepts only encrypted connections"),
+         QT_TRANSLATE_NOOP("das", "Remove useSSL=false from the JDBC URL")},
+        {{2058, 2059},
+         QT_TRANSLATE_NOOP("das", "%1 uses a sign-in method that is not available here: %3"),
+         QT_TRANSLATE_NOOP(
+             "das", "Set the user's method to mysql_native_password or caching_sha2_password. The "
+                    "latter requires the package libmariadb3 here")},
+        // The library's own text for it quotes the wrong part of its memory.
+        {{5010},
+         QT_TRANSLATE_NOOP(
+             "das",
+             "%2 requires a sign-in method for %1 that is not secure, or not supported here"),
+         QT_TRANSLATE_NOOP(
+             "das", "Set the user's method to mysql_native_password or caching_sha2_password")},
+        {{2061},
+         QT_TRANSLATE_NOOP("das", "The sign-in of %1 was interrupted: %3"),
+         QT_TRANSLATE_NOOP("das", "caching_sha2_password requires TLS, or an RSA key on the server "
+                                  "and allowPublicKeyRetrieval=true in the JDBC URL. Or use "
+                                  "mysql_native_password for this user")},
+        {{2026},
+         QT_TRANSLATE_NOOP("das", "Cannot establish an encrypted connection to %2: %3"),
+         QT_TRANSLATE_NOOP("das", "Check the server's certificate and tls_version, or add "
+                                  "useSSL=false to the JDBC URL")},
+        {{1047},
+         QT_TRANSLATE_NOOP("das", "%2 is currently not connected to its Galera cluster: %3"),
+         QT_TRANSLATE_NOOP("das", "Reconnect it, or enter another server of that cluster")},
+        {{1053},
+         QT_TRANSLATE_NOOP("das", "%2 is shutting down"),
+         QT_TRANSLATE_NOOP("das", "Start it, then test again")},
+        {{1290, 1792, 1836, 3100},
+         QT_TRANSLATE_NOOP("das", "%2 is read-only: %3"),
+         QT_TRANSLATE_NOOP("das",
+                           "Enter the primary server, not a replica, or turn off read_only")},
+        {{1102},
+         QT_TRANSLATE_NOOP("das", "%2 does not accept the name: %3"),
+         QT_TRANSLATE_NOOP("das", "Use at most 64 letters, digits and underscores")},
+        {{2012, 2014, 2027},
+         QT_TRANSLATE_NOOP("das", "%2 sends an invalid MySQL response: %3"),
+         QT_TRANSLATE_NOOP("das", "Check the port, and proxies or firewalls on the way")},
+        {{2002, 2003, 2006, 2013, 2055, 5013, 5014},
+         QT_TRANSLATE_NOOP("das", "%2 closed the connection"),
+         QT_TRANSLATE_NOOP("das", "Check the error log of the server. Response: %3")},
+    };
+    return words;
 }
 
 } // namespace
@@ -61,6 +151,19 @@ ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const P
     if (session.isTimeUp())
         return slowServerFault(caller.target, run);
     return mySqlFault(session.errorCode(), session.errorText(), caller);
+}
+
+ProbeFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller)
+{
+    if (code == 1045 && !caller.hasPassword)
+        return {faultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"), said, caller),
+                Text::tr("Enter the password")};
+    const auto known = std::ranges::find_if(
+        faultWords(), [code](const auto &row) { return row.marks.contains(code); });
+    if (known != faultWords().cend())
+        return known->fault(said, caller);
+    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), said, caller),
+            Text::tr("Look up error %1 in the server's manual").arg(code)};
 }
 
 } // namespace das

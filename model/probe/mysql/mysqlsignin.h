@@ -1,6 +1,6 @@
 #pragma once
 
-#include "probe/mysql/mysqlfault.h"
+#include "probe/databases/databasecheck.h"
 #include "probe/mysql/mysqlgreeting.h"
 #include "probe/mysql/mysqlsession.h"
 #include "probe/mysql/mysqltls.h"
@@ -22,5 +22,9 @@ MySqlAccount accountOf(const ProbeInput &input, const MySqlHandshake &handshake)
 
 /// Why the last call of the session failed.
 ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run);
+
+/// The words for an error code of the server or of the client library. `said` is its own text, fit
+/// for a report.
+ProbeFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller);
 
 } // namespace das

@@ -3,26 +3,54 @@
 #include "support/text.h"
 #include "validate/ruletools.h"
 
+#include <QtEndian>
+
 #include <algorithm>
 
 namespace das {
 
 namespace {
 
+/// No first answer is anywhere near this long.
+constexpr quint32 kMaxLength = 16 * 1024;
+constexpr quint32 kProtocol3 = 3 << 16;
+constexpr quint32 kTlsRequest = 80877103;
+
+QByteArray number(quint32 value)
+{
+    QByteArray bytes(sizeof value, '\0');
+    qToBigEndian(value, bytes.data());
+    return bytes;
+}
+
+QByteArray packet(const QByteArray &body)
+{
+    return number(quint32(body.size()) + 4) + body;
+}
+
+/// Fields of a letter and a text each: M is the message, C the SQL state.
+PostgresGreeting refusalOf(const QByteArray &body)
+{
+    PostgresGreeting greeting;
+    for (const QByteArray &field : body.split('\0')) {
+        if (field.startsWith('M'))
+            greeting.refusal = QString::fromUtf8(field.mid(1));
+        else if (field.startsWith('C'))
+            greeting.sqlState = QString::fromUtf8(field.mid(1));
+    }
+    if (greeting.refusal.isEmpty())
+        greeting.refusal = u"?"_s;
+    return greeting;
+}
+
 /// "No entry for this account, address and database".
 const QString kNoEntry{u"28000"_s};
 
-/// Words for faultText(). What refuses a sign-in comes without a state, and in English unless the
-/// server has another language.
-struct PostgresFaultWords {
-    QList<QLatin1StringView> marks; ///< SQL states, and parts of messages
-    const char *summary;
-    const char *hint;
-};
-
-const QList<PostgresFaultWords> &postgresFaultWords()
+/// What refuses a sign-in comes without a state, and in English unless the server has another
+/// language.
+const QList<FaultWords<QLatin1StringView>> &postgresFaultWords()
 {
-    static const QList<PostgresFaultWords> words{
+    static const QList<FaultWords<QLatin1StringView>> words{
         {{"no password supplied"_L1, "empty password"_L1},
          QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
          QT_TRANSLATE_NOOP("das", "Enter the password")},
@@ -138,6 +166,46 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
 
 } // namespace
 
+QByteArray tlsRequest()
+{
+    return packet(number(kTlsRequest));
+}
+
+QByteArray startupPacket(const QString &user, const QString &database)
+{
+    const auto text = [](const QString &value) { return value.toUtf8() + '\0'; };
+    return packet(number(kProtocol3) + text(u"user"_s) + text(user) + text(u"database"_s) +
+                  text(database) + '\0');
+}
+
+qsizetype postgresLength(const QByteArray &header)
+{
+    if (header.size() < kPostgresHeader || (header.front() != 'R' && header.front() != 'E'))
+        return -1;
+    const auto length = qFromBigEndian<quint32>(header.constData() + 1);
+    return length >= 4 && length <= kMaxLength ? qsizetype(length) - 4 : -1;
+}
+
+Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &answer)
+{
+    const QByteArray body = answer.mid(kPostgresHeader);
+    if (postgresLength(answer) != body.size())
+        return fail(u"no first answer of a PostgreSQL server"_s);
+    if (answer.front() == 'E')
+        return refusalOf(body);
+    if (body.size() < 4)
+        return fail(u"a sign-in of no kind"_s);
+    switch (const auto code = qFromBigEndian<quint32>(body.constData())) {
+    case quint32(PostgresSignIn::Free):
+    case quint32(PostgresSignIn::ClearText):
+    case quint32(PostgresSignIn::Md5):
+    case quint32(PostgresSignIn::Scram):
+        return PostgresGreeting{PostgresSignIn(code), {}, {}};
+    default:
+        return PostgresGreeting();
+    }
+}
+
 TlsMode postgresTlsMode(const QString &urlOptions)
 {
     const QString mode = urlOption(urlOptions, u"sslmode"_s).toLower();
@@ -181,14 +249,13 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
 
 ProbeFault postgresFault(const QString &said, const QString &sqlState, const DatabaseCaller &caller)
 {
-    const auto known =
-        std::ranges::find_if(postgresFaultWords(), [&](const PostgresFaultWords &words) {
-            return std::ranges::any_of(words.marks, [&](QLatin1StringView mark) {
-                return sqlState.isEmpty() ? said.contains(mark) : sqlState == mark;
-            });
+    const auto known = std::ranges::find_if(postgresFaultWords(), [&](const auto &words) {
+        return std::ranges::any_of(words.marks, [&](QLatin1StringView mark) {
+            return sqlState.isEmpty() ? said.contains(mark) : sqlState == mark;
         });
+    });
     if (known != postgresFaultWords().cend())
-        return {faultText(known->summary, said, caller), faultText(known->hint, said, caller)};
+        return known->fault(said, caller);
     return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), said, caller),
             Text::tr("Check the error log of the server")};
 }

@@ -1,6 +1,6 @@
 #include "probe/sql/sqlclient.h"
 
-#include "probe/askprogram.h"
+#include "probe/blocking.h"
 #include "support/plugin.h"
 
 #include <QJsonArray>

@@ -1,6 +1,6 @@
 #include "probe/svn/svnsession.h"
 
-#include "probe/svn/svnrelay.h"
+#include "probe/svn/svntunnel.h"
 
 #include <apr_general.h>
 #include <svn_config.h>

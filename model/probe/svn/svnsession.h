@@ -1,9 +1,9 @@
 #pragma once
 
+#include "probe/blocking.h"
 #include "probe/relay.h"
 #include "probe/svn/svnauth.h"
 #include "probe/svn/svntunnel.h"
-#include "probe/watchdog.h"
 
 #include <atomic>
 #include <memory>

@@ -1,6 +1,9 @@
 #include "probe/svn/svntunnel.h"
 
 #include "probe/svn/svnurl.h"
+#include "support/literals.h"
+
+#include <QTcpSocket>
 
 #include <svn_io.h>
 
@@ -31,6 +34,44 @@ svn_error_t *errorOf(const ProbeSocket &socket)
 svn_boolean_t isOurs(void *, const char *name)
 {
     return std::strcmp(name, kTunnelName) == 0 ? TRUE : FALSE;
+}
+
+constexpr qsizetype kMaxRelayedHeadLength = 16 * 1024;
+
+/// Takes "CONNECT host:port HTTP/1.1" and its headers away and answers it; anything else is the
+/// request itself and stays. False as long as the head is not complete.
+bool answerConnect(QTcpSocket &client)
+{
+    const QByteArray begin = client.peek(kMaxRelayedHeadLength);
+    if (!begin.startsWith("CONNECT "))
+        return begin.size() >= 8;
+    const qsizetype end = begin.indexOf("\r\n\r\n");
+    if (end < 0)
+        return false;
+    client.skip(end + 4);
+    client.write("HTTP/1.1 200 Connection established\r\n\r\n");
+    return true;
+}
+
+void lead(QTcpSocket *client, const QString &address, int port)
+{
+    auto *server = new QTcpSocket(client);
+    prepareForJoin(*server);
+    QObject::connect(server, &QAbstractSocket::errorOccurred, client,
+                     [client] { client->disconnectFromHost(); });
+    QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
+        auto *waiting = new QObject(server);
+        const auto start = [client, server, waiting] {
+            if (!answerConnect(*client))
+                return;
+            delete waiting;
+            joinSockets(client, server, kMaxSvnBytes);
+            joinSockets(server, client, kMaxSvnBytes);
+        };
+        QObject::connect(client, &QTcpSocket::readyRead, waiting, start);
+        start();
+    });
+    server->connectToHost(address, quint16(port));
 }
 
 } // namespace
@@ -104,6 +145,12 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
     *closeBaton = nullptr;
     self.m_connections.push_back(std::move(connection));
     return SVN_NO_ERROR;
+}
+
+std::unique_ptr<Relay> svnRelay(const QString &address, int port)
+{
+    return std::make_unique<Relay>(
+        [address, port](QTcpSocket *client) { lead(client, address, port); });
 }
 
 } // namespace das

@@ -1,7 +1,10 @@
 #pragma once
 
 #include "probe/probesocket.h"
+#include "probe/relay.h"
 #include "probe/svn/svnurl.h"
+
+#include <QString>
 
 #include <svn_ra.h>
 
@@ -35,5 +38,9 @@ private:
     SvnTarget m_target;
     std::vector<std::unique_ptr<Connection>> m_connections;
 };
+
+/// An HTTP proxy that leads to one server only. libsvn's HTTP client goes through it: the request
+/// still names the host, which certificates and virtual hosts need.
+std::unique_ptr<Relay> svnRelay(const QString &address, int port);
 
 } // namespace das
