@@ -7,7 +7,6 @@ add_library(das_zip STATIC
     zipdirectory.cpp
     zipentries.cpp
     zippack.cpp
-    zipredirect.cpp
     zipsplice.cpp
 )
 target_link_libraries(das_zip PUBLIC das_model PkgConfig::LIBZIP PRIVATE das_options)

@@ -7,7 +7,6 @@
 
 #include <zip.h>
 
-#include <cstdio>
 #include <memory>
 
 namespace das {
@@ -16,7 +15,6 @@ struct ZipDeleter {
     void operator()(zip_t *archive) const { zip_discard(archive); }
     void operator()(zip_source_t *source) const { zip_source_free(source); }
     void operator()(zip_file_t *file) const { zip_fclose(file); }
-    void operator()(std::FILE *file) const { std::fclose(file); }
 };
 using ZipArchive = std::unique_ptr<zip_t, ZipDeleter>;
 using ZipSource = std::unique_ptr<zip_source_t, ZipDeleter>;

@@ -1,12 +1,12 @@
 #include "zip/zipcopy.h"
 
+#include "support/fileio.h"
+#include "support/posixfile.h"
 #include "support/text.h"
 #include "zip/zipentries.h"
-#include "zip/zipredirect.h"
 #include "zip/zipsplice.h"
 
 #include <QFile>
-#include <QScopeGuard>
 
 #include <utility>
 
@@ -16,61 +16,33 @@ namespace {
 
 constexpr qsizetype kCheckedPiece = 1024LL * 1024;
 
-/// The system's reason, where it was the system that failed; else libzip's.
-QString whyFailed(const ZipRedirect &redirect, zip_error_t *error)
-{
-    return redirect.reason().isEmpty() ? reasonOf(error) : redirect.reason();
-}
-
 /// libzip asks at every step whether to give up.
 int isUnwanted(zip_t * /*archive*/, void *isCancelled)
 {
     return (*static_cast<const CancelCheck *>(isCancelled))() ? 1 : 0;
 }
 
-Result<> writeInto(ZipRedirect &redirect, const QString &zip, const QList<BundleFile> &files,
-                   const QString &path, CancelCheck isCancelled)
+/// For an odd zip: libzip changes a copy of it, for which it writes every byte once more.
+Result<> changeCopy(const QString &path, const ZipIndex &index, const QList<BundleFile> &files,
+                    CancelCheck isCancelled)
 {
-    zip_error_t opening;
-    zip_error_init(&opening);
-    const auto tidy = qScopeGuard([&opening] { zip_error_fini(&opening); }); // it keeps its text
-    ZipSource source = redirect.source(&opening);
-    ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &opening) : nullptr);
+    ZipArchive archive(zip_open(QFile::encodeName(path).constData(), 0, nullptr));
     if (!archive)
-        return fail(Text::tr("cannot be opened as a zip: %1").arg(whyFailed(redirect, &opening)),
-                    zip);
-    static_cast<void>(source.release()); // the archive owns it now
-    const Result<ZipIndex> index = indexOf(archive.get(), zip);
-    if (!index)
-        return tl::unexpected(index.error());
+        return systemFailure(Text::tr("cannot be written"), path, errno);
     for (const BundleFile &file : files) {
-        const auto found = index->entries.constFind(file.path);
-        Result<> put = found == index->entries.constEnd()
-                           ? addToZip(archive.get(), index->root + file.path, file)
+        const auto found = index.entries.constFind(file.path);
+        Result<> put = found == index.entries.constEnd()
+                           ? addToZip(archive.get(), index.root + file.path, file)
                            : replaceInZip(archive.get(), *found, file);
         if (!put)
             return put;
     }
     zip_register_cancel_callback_with_state(archive.get(), isUnwanted, nullptr, &isCancelled);
     if (zip_close(archive.get()) != 0) // this is what writes
-        return fail(Text::tr("cannot be written: %1")
-                        .arg(whyFailed(redirect, zip_get_error(archive.get()))),
+        return fail(Text::tr("cannot be written: %1").arg(reasonOf(zip_get_error(archive.get()))),
                     path);
     static_cast<void>(archive.release()); // closing it freed it
     return {};
-}
-
-/// Through libzip, which reads and writes every byte.
-Result<> copyWithCare(const QString &zip, const QList<BundleFile> &files, const QString &path,
-                      const CancelCheck &isCancelled)
-{
-    ZipRedirect redirect;
-    if (Result<> opened = redirect.open(zip, path); !opened)
-        return opened;
-    Result<> written = writeInto(redirect, zip, files, path, isCancelled);
-    if (!written)
-        QFile::remove(path);
-    return written;
 }
 
 } // namespace
@@ -118,9 +90,17 @@ Result<> copyZip(const QString &zip, const Zip &bundle, const QString &path,
     if (!index)
         return tl::unexpected(index.error());
     const Result<bool> isSpliced = spliceZip(zip, *index, bundle, path, isCancelled);
-    if (!isSpliced)
-        return tl::unexpected(isSpliced.error());
-    return *isSpliced ? Result<>() : copyWithCare(zip, bundle.files, path, isCancelled);
+    if (!isSpliced || *isSpliced)
+        return isSpliced.map([](bool /*is*/) {});
+    // The copy holds no password before it is closed to others; libzip keeps its mode.
+    if (QFile pack(zip); !pack.copy(path))
+        return fail(Text::tr("cannot be written: %1").arg(pack.errorString()), path);
+    const Result<> changed = QFile::setPermissions(path, kPrivateFile)
+                                 ? changeCopy(path, *index, bundle.files, isCancelled)
+                                 : systemFailure(Text::tr("cannot be written"), path, errno);
+    if (!changed)
+        QFile::remove(path);
+    return changed;
 }
 
 } // namespace das

@@ -15,8 +15,7 @@ Result<> checkZip(const QString &zip, const CancelCheck &isCancelled);
 
 /// Writes the pack's zip with the files of `bundle` in place of those of the same path, or beside
 /// them, to `path`: a new file that only its owner may read. All else is copied compressed as it
-/// is, in one pass. On failure
-/// nothing stays.
+/// is. On failure nothing stays.
 Result<> copyZip(const QString &zip, const Zip &bundle, const QString &path,
                  const CancelCheck &isCancelled);
 
