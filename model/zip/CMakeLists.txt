@@ -2,7 +2,6 @@ pkg_check_modules(LIBZIP REQUIRED IMPORTED_TARGET libzip)
 
 add_library(das_zip STATIC
     ziparchive.cpp
-    zipbytes.cpp
     zipcopy.cpp
     zipdirectory.cpp
     zipentries.cpp
