@@ -54,7 +54,6 @@ set(sources
     pack/archives.cpp
     pack/jardownloads.cpp
     pack/jars.cpp
-    pack/packpath.cpp
     pack/packproduct.cpp
     pack/packreads.cpp
     pack/packsource.cpp

@@ -4,7 +4,7 @@
 #include "document/ciphertext.h"
 #include "document/propertiesedit.h"
 #include "document/secretvalues.h"
-#include "pack/packpath.h"
+#include "pack/packsource.h"
 #include "profile/facts.h"
 #include "support/text.h"
 
@@ -33,31 +33,17 @@ struct CipherAlias {
     QString attribute; ///< that holds the password; empty: the text of the element does
 };
 
-/// The files of a node as they will be.
-class WrittenPack {
-public:
-    WrittenPack(const PackSource &pack, const NodeChanges &changes)
-        : m_pack(pack),
-          m_changes(changes)
-    {
-    }
-
-    Result<std::optional<QByteArray>> read(const QString &path) const
-    {
-        const auto changed = std::ranges::find(m_changes.files, path, &FileChange::path);
-        if (changed != m_changes.files.end())
-            return changed->after;
-        const Result<std::optional<PackFile>> file = m_pack.read(path);
-        if (!file)
-            return tl::unexpected(file.error());
-        return file->has_value() ? std::optional((*file)->bytes) : std::nullopt;
-    }
-    QString describe(const QString &path) const { return m_pack.describe(path); }
-
-private:
-    const PackSource &m_pack;
-    const NodeChanges &m_changes;
-};
+/// A file of a node as it will be; nothing if there is none.
+Result<std::optional<QByteArray>> writtenFile(const PackSource &pack, const NodeChanges &changes,
+                                              const QString &path)
+{
+    const auto changed = std::ranges::find(changes.files, path, &FileChange::path);
+    if (changed != changes.files.end())
+        return changed->after;
+    return pack.read(path).map([](const std::optional<PackFile> &file) {
+        return file ? std::optional(file->bytes) : std::nullopt;
+    });
+}
 
 /// The keys of a properties file, of two with one name the last.
 struct Entries {
@@ -68,9 +54,9 @@ struct Entries {
     int lineOf(const PropertyEntry &entry) const { return source.lineAt(entry.begin); }
 };
 
-Result<Entries> entriesOf(const WrittenPack &pack, const QString &path)
+Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, const QString &path)
 {
-    const Result<std::optional<QByteArray>> bytes = pack.read(path);
+    const Result<std::optional<QByteArray>> bytes = writtenFile(pack, changes, path);
     if (!bytes)
         return tl::unexpected(bytes.error());
     Result<SourceText> source = decodeDocument(DocumentKind::Properties,
@@ -112,7 +98,10 @@ Result<CipherAlias> aliasOf(const PropertyEntry &entry, const Entries &entries)
 /// The documents that aliases lead into, each parsed once.
 class Documents {
 public:
-    Documents(const WrittenPack &pack, QString folder) : m_pack(pack), m_folder(std::move(folder))
+    Documents(const PackSource &pack, const NodeChanges &changes, QString folder)
+        : m_pack(pack),
+          m_changes(changes),
+          m_folder(std::move(folder))
     {
     }
 
@@ -124,7 +113,7 @@ public:
             return known->get();
         std::shared_ptr<pugi::xml_document> document;
         if (isPathBelow(path)) {
-            const Result<std::optional<QByteArray>> bytes = m_pack.read(path);
+            const Result<std::optional<QByteArray>> bytes = writtenFile(m_pack, m_changes, path);
             if (!bytes)
                 return tl::unexpected(bytes.error());
             if (bytes->has_value()) {
@@ -146,14 +135,17 @@ public:
     {
         const auto known = m_documents.constFind(path);
         if (known == m_documents.cend() || *known == nullptr)
-            return m_pack.read(path).value_or(std::nullopt).value_or(QByteArray());
+            return writtenFile(m_pack, m_changes, path)
+                .value_or(std::nullopt)
+                .value_or(QByteArray());
         std::ostringstream text;
         (*known)->save(text, "", pugi::format_raw, pugi::encoding_utf8);
         return QByteArray::fromStdString(text.str());
     }
 
 private:
-    const WrittenPack &m_pack;
+    const PackSource &m_pack;
+    const NodeChanges &m_changes;
     QString m_folder;
     QHash<QString, std::shared_ptr<pugi::xml_document>> m_documents;
 };
@@ -361,8 +353,7 @@ Result<> edit(DocumentKind kind, const QString &path, const Entries &entries,
 
 void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
 {
-    const WrittenPack written(pack, changes);
-    noteSecretsLeft(profile, pack, Documents(written, profile.analyticsFolder()), changes);
+    noteSecretsLeft(profile, pack, Documents(pack, changes, profile.analyticsFolder()), changes);
 }
 
 Result<> storePasswords(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
@@ -370,23 +361,22 @@ Result<> storePasswords(const ProductProfile &profile, const PackSource &pack, N
     const QString security = profile.configuration + u"/security/"_s;
     const QString toolFile = security + u"cipher-tool.properties"_s;
     const QString textFile = security + u"cipher-text.properties"_s;
-    const WrittenPack written(pack, changes);
-    Documents documents(written, profile.analyticsFolder());
+    Documents documents(pack, changes, profile.analyticsFolder());
     const auto addAliases = [&](const Entries &tool) {
         return userStoreAliases(profile, tool, documents).and_then([&](const QList<EditOp> &ops) {
             return edit(DocumentKind::Properties, toolFile, tool, ops, pack, changes);
         });
     };
-    if (const Result<> added = entriesOf(written, toolFile).and_then(addAliases); !added)
+    if (const Result<> added = entriesOf(pack, changes, toolFile).and_then(addAliases); !added)
         return added;
-    const Result<Entries> tool = entriesOf(written, toolFile);
+    const Result<Entries> tool = entriesOf(pack, changes, toolFile);
     if (!tool)
         return tl::unexpected(tool.error());
     if (tool->list.size() > kMaxAliases)
         return fail(
             Text::tr("contains more than %1 aliases, which is not supported").arg(kMaxAliases),
             tool->source.file());
-    const Result<Entries> text = entriesOf(written, textFile);
+    const Result<Entries> text = entriesOf(pack, changes, textFile);
     if (!text)
         return tl::unexpected(text.error());
     const Result<> stored =
@@ -396,7 +386,7 @@ Result<> storePasswords(const ProductProfile &profile, const PackSource &pack, N
     if (!stored)
         return stored;
     noteSecretsLeft(profile, pack, documents, changes);
-    return entriesOf(written, textFile).and_then([&tool](const Entries &entries) {
+    return entriesOf(pack, changes, textFile).and_then([&tool](const Entries &entries) {
         return checkPairs(*tool, entries);
     });
 }

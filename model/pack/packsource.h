@@ -46,4 +46,11 @@ std::unique_ptr<PackSource> samplePack();
 /// The paths of all its files, in order.
 QStringList samplePackFiles();
 
+/// Whether `path` stays below the folder it is taken against: relative, with "/", and without
+/// empty, "." or ".." parts and control characters.
+bool isPathBelow(const QString &path);
+
+/// What is missing where neither `path` nor the one folder in it is a pack.
+tl::unexpected<Error> failNoPackRoot(const QString &path);
+
 } // namespace das

@@ -1,6 +1,6 @@
 #include "zip/ziparchive.h"
 
-#include "pack/packpath.h"
+#include "pack/packsource.h"
 #include "support/text.h"
 
 #include <QFile>

@@ -1,6 +1,6 @@
 #include "zip/zippack.h"
 
-#include "pack/packpath.h"
+#include "pack/packsource.h"
 #include "support/fileio.h"
 #include "support/text.h"
 #include "zip/ziparchive.h"

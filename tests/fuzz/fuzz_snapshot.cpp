@@ -1,6 +1,6 @@
 // Reads what a node says of its files.
 #include "fuzz.h"
-#include "pack/packpath.h"
+#include "pack/packsource.h"
 #include "pack/snapshot.h"
 
 #include <algorithm>
