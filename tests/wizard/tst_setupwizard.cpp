@@ -38,7 +38,7 @@ class FieldPage : public PlanPage {
 
 public:
     FieldPage(PlanSession &session, const QString &title, const QString &prefix)
-        : PlanPage(session, {title, u"Why it exists."_s}, {prefix}),
+        : PlanPage(session, title, u"Why it exists."_s, {prefix}),
           m_form(addForm())
     {
         m_form->addRow()->addLine({u"cluster/domain"_s, title + u"Edit"_s});

@@ -1,4 +1,8 @@
+#include "plan/databases.h"
+#include "plan/planvalues.h"
+#include "plan/sampleplan.h"
 #include "steps/stepmodel.h"
+#include "steps/stepnames.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
@@ -36,6 +40,15 @@ class TestSteps : public QObject {
     Q_OBJECT
 
 private slots:
+    void every_key_of_an_error_has_a_page()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        for (const PlanValue &value : valuesOf(plan))
+            QVERIFY2(!stepOfKey(value.where).isEmpty(), qPrintable(value.where));
+        QCOMPARE(stepOfKey(passwordKey(kDatabasePasswordName)), u"databases"_s);
+        QCOMPARE(stepOfKey(passwordKey(kSvnPasswordName)), u"deployment-synchronizer"_s);
+    }
+
     void sections_have_headings_without_flags()
     {
         StepModel model;

@@ -66,9 +66,7 @@ QString iconNameOf(const QList<ConnectionTest> &tests, const QList<Issue> &issue
 } // namespace
 
 DatabasesPage::DatabasesPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"databases"_s), tr("Database servers and databases of the cluster.")},
-               {u"connections"_s, u"databases"_s}),
+    : PlanPage(session, u"databases"_s, tr("Database servers and databases of the cluster.")),
       m_tabs(newTabBar(u"connectionTabs"_s, tr("Connections"), {})),
       m_model(new DatabaseModel(session, this)),
       m_creation(new DatabaseCreation(session, this))
@@ -201,7 +199,7 @@ void DatabasesPage::addTable()
     m_localHint = new SecondaryLabel;
     m_localHint->setObjectName(u"localDatabasesLabel"_s);
     m_form->addWidget(m_localHint);
-    m_form->addWidget(newIssueStrip({u"databases"_s}, u"databasesFindings"_s));
+    m_form->addWidget(newIssueStrip({u"databases"_s, u"registry"_s}, u"databasesFindings"_s));
 }
 
 void DatabasesPage::addConnectionTest()

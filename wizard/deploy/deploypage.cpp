@@ -29,10 +29,8 @@ using namespace std::chrono_literals;
 namespace das {
 
 DeployPage::DeployPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"write"_s),
-                tr("Deploy to the nodes, or create files for someone else to deploy.")},
-               {}),
+    : PlanPage(session, u"write"_s,
+               tr("Deploy to the nodes, or create files for someone else to deploy.")),
       m_fields(new QStackedWidget(this)),
       m_tables(new QStackedWidget(this)),
       m_passwords(new DeployPasswords(session)),

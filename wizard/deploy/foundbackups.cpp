@@ -53,18 +53,6 @@ QJsonObject planOf(const RolloutRecord &record)
     return QJsonDocument::fromJson(planToJson(record.plan)).object();
 }
 
-/// The step on which a key of the plan file is set.
-QString stepOf(const QString &key)
-{
-    static const QHash<QString, QString> others{
-        {u"product"_s, u"start"_s},          {u"source"_s, u"start"_s},
-        {u"connections"_s, u"databases"_s},  {u"registry"_s, u"databases"_s},
-        {u"eventStore"_s, u"event-store"_s}, {u"hosts"_s, u"event-store"_s},
-        {u"cluster"_s, u"nodes"_s},          {u"spark"_s, u"nodes"_s},
-        {u"eventProcessor"_s, u"nodes"_s},   {u"deploymentSync"_s, u"deployment-synchronizer"_s}};
-    return others.value(key, key);
-}
-
 /// The steps on which two plans differ: "Databases, Nodes and roles".
 QString differenceOf(const QJsonObject &older, const QJsonObject &newer)
 {
@@ -73,7 +61,7 @@ QString differenceOf(const QJsonObject &older, const QJsonObject &newer)
         return {};
     for (const QString &step : stepIds()) {
         for (const QString &key : (older.keys() + newer.keys())) {
-            if (stepOf(key) == step && older[key] != newer[key] &&
+            if (stepOfKey(key) == step && older[key] != newer[key] &&
                 !titles.contains(stepTitle(step)))
                 titles.append(stepTitle(step));
         }

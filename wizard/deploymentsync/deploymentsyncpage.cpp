@@ -36,11 +36,9 @@ QStringList committers(const ClusterPlan &plan)
 } // namespace
 
 DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"deployment-synchronizer"_s),
-                tr("Keeps deployed artifacts in sync on all nodes, through a "
-                   "Subversion (SVN) repository.")},
-               {u"deploymentSync"_s}),
+    : PlanPage(session, u"deployment-synchronizer"_s,
+               tr("Keeps deployed artifacts in sync on all nodes, through a "
+                  "Subversion (SVN) repository.")),
       m_form(addForm())
 {
     addCards();

@@ -46,8 +46,7 @@ qsizetype nodeIndexOf(const TopologyRow &row)
 } // namespace
 
 TopologyPage::TopologyPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(u"topology"_s), tr("Review the cluster before you deploy it.")},
-               {u"remark"_s}),
+    : PlanPage(session, u"topology"_s, tr("Review the cluster before you deploy it.")),
       m_tests(ConnectionTests::of(session)),
       m_view(new DiagramView),
       m_tools(new DiagramToolBar(*m_view)),

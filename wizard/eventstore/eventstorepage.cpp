@@ -30,8 +30,7 @@ constexpr qreal kDataFolderWidth = 21;
 } // namespace
 
 EventStorePage::EventStorePage(PlanSession &session)
-    : PlanPage(session, {stepTitle(u"event-store"_s), tr("Where the cluster stores events.")},
-               {u"eventStore"_s, u"hosts"_s}),
+    : PlanPage(session, u"event-store"_s, tr("Where the cluster stores events.")),
       m_form(addForm()),
       m_hosts(new HostsPanel(session)),
       m_issues(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))

@@ -51,10 +51,8 @@ QToolButton *addTool(QLayout *tools, QAction *action, bool hasWords)
 } // namespace
 
 NodesPage::NodesPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"nodes"_s),
-                tr("One row per node. Select several rows to change them together.")},
-               QStringList(u"nodes"_s) + kAdvancedKeys),
+    : PlanPage(session, u"nodes"_s,
+               tr("One row per node. Select several rows to change them together.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(*m_model)),
       m_actions(new NodeActions(session, *m_model, *m_table)),

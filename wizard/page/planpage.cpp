@@ -1,6 +1,7 @@
 #include "page/planpage.h"
 
 #include "connections/connectionpanel.h"
+#include "steps/stepnames.h"
 #include "widgets/controls.h"
 #include "widgets/form.h"
 #include "widgets/issuestrip.h"
@@ -23,14 +24,20 @@ constexpr qreal kTitleScale = 1.5;
 
 } // namespace
 
-PlanPage::PlanPage(PlanSession &session, const PageHeading &heading, QStringList prefixes)
+PlanPage::PlanPage(PlanSession &session, const QString &stepId, const QString &subtitle)
+    : PlanPage(session, stepTitle(stepId), subtitle, stepKeys(stepId))
+{
+}
+
+PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList prefixes)
     : m_session(session),
-      m_heading(heading),
+      m_heading(std::move(heading)),
+      m_subtitle(std::move(subtitle)),
       m_prefixes(std::move(prefixes))
 {
     // Below QWizard's frame labels would draw in Text instead of WindowText.
     setBackgroundRole(QPalette::Window);
-    setAccessibleName(heading.title);
+    setAccessibleName(m_heading);
     buildHeader();
     applyGrid();
     const auto follow = [this] {
@@ -155,9 +162,9 @@ void PlanPage::buildHeader()
     auto *page = new QVBoxLayout(this);
     auto *header = new WrappingRow(1);
     m_headerTexts = new QVBoxLayout;
-    m_title = newHeading(m_heading.title, kTitleScale);
+    m_title = newHeading(m_heading, kTitleScale);
     m_headerTexts->addWidget(m_title);
-    m_headerTexts->addWidget(new SecondaryLabel(m_heading.subtitle));
+    m_headerTexts->addWidget(new SecondaryLabel(m_subtitle));
     header->addLayout(m_headerTexts, 1);
     m_headerButtons = new QHBoxLayout;
     header->addLayout(m_headerButtons);

@@ -19,24 +19,18 @@ class IssueStrip;
 class Form;
 struct ConnectionPanelSetup;
 
-/// What a page is about.
-struct PageHeading {
-    QString title;    ///< also the step's name in the side list
-    QString subtitle; ///< one line that says why the page exists
-};
-
 /// A page of the wizard. It shows a part of the session's plan and changes it through
 /// PlanSession::update(); it has no rules of its own.
 ///
 /// To write one: derive, build the widgets in the constructor, give load() and status(), and add
-/// the row in pagetable.cpp. A page that is a form needs little more than its fields:
+/// its rows in pagetable.cpp and steps/stepnames.cpp. A page that is a form needs little more than
+/// its fields:
 ///
 ///     class SparkPage : public PlanPage {
 ///         Q_OBJECT
 ///     public:
 ///         explicit SparkPage(PlanSession &session)
-///             : PlanPage(session, {stepTitle(u"spark"_s), tr("What analyzers run on.")},
-///                        {u"spark"_s})
+///             : PlanPage(session, u"spark"_s, tr("What analyzers run on."))
 ///         {
 ///             m_form = addForm();                   // scrolls, never sideways
 ///             FormRow *row = m_form->addRow();
@@ -60,10 +54,12 @@ class PlanPage : public QWizardPage {
     Q_OBJECT
 
 public:
+    /// The page of a step of steps/stepnames.cpp. `subtitle`: one line that says why it exists.
+    PlanPage(PlanSession &session, const QString &stepId, const QString &subtitle);
     /// `prefixes`: the keys of the plan file that the page shows; their issues are its own.
-    PlanPage(PlanSession &session, const PageHeading &heading, QStringList prefixes);
+    PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList prefixes);
 
-    const QString &heading() const { return m_heading.title; }
+    const QString &heading() const { return m_heading; }
     const QStringList &prefixes() const { return m_prefixes; }
     QList<Issue> ownIssues() const;
     /// Issues of required fields that are still empty.
@@ -95,7 +91,7 @@ public:
     virtual bool holdsWindow() const { return false; }
 
     /// F1: what a person needs to know to fill the page in; the subtitle unless overridden.
-    virtual QString helpText() const { return m_heading.subtitle; }
+    virtual QString helpText() const { return m_subtitle; }
     /// The widgets inside the page that Tab visits, in order.
     QList<QWidget *> tabStops() const;
 
@@ -144,7 +140,8 @@ private:
     void applyGrid();
 
     PlanSession &m_session;
-    PageHeading m_heading;
+    QString m_heading;
+    QString m_subtitle;
     QStringList m_prefixes;
     Dialogs *m_dialogs = nullptr;
     QWidget *m_title = nullptr;

@@ -5,6 +5,7 @@
 #include "review/changetreemodel.h"
 #include "review/diffview.h"
 #include "review/plannedchanges.h"
+#include "steps/stepnames.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/emptystate.h"
@@ -35,10 +36,8 @@ constexpr qreal kTreeWidth = 37;
 } // namespace
 
 ChangesPage::ChangesPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"changes"_s),
-                tr("All changes to the files of the nodes. Nothing has been deployed yet.")},
-               {}),
+    : PlanPage(session, u"changes"_s,
+               tr("All changes to the files of the nodes. Nothing has been deployed yet.")),
       m_changes(PlannedChanges::of(session)),
       m_model(new ChangeTreeModel(this)),
       m_tree(new ChangeTree(*m_model))
@@ -289,14 +288,7 @@ void ChangesPage::showNotPossible()
         new EmptyState(error.file.isEmpty() ? u"hint"_s : u"error"_s,
                        tr("The changes are not available yet"), error.text(), m_noticeHost);
     const QString step = m_changes.stepToFix();
-    QString name = tr("Go to Start");
-    if (step == "databases"_L1)
-        name = tr("Go to Databases");
-    else if (step == "deployment-synchronizer"_L1)
-        name = tr("Go to Deployment synchronizer");
-    else if (step == "nodes"_L1)
-        name = tr("Go to Nodes and roles");
-    QPushButton *button = newButton(name, u"goToCauseButton"_s);
+    QPushButton *button = newButton(tr("Go to %1").arg(stepTitle(step)), u"goToCauseButton"_s);
     connect(button, &QPushButton::clicked, this, [this, step] { emit stepRequested(step); });
     notice->buttons()->addWidget(button);
     notice->show();

@@ -3,21 +3,9 @@
 #include "change/computechanges.h"
 #include "plan/databases.h"
 #include "session/plansession.h"
+#include "steps/stepnames.h"
 
 namespace das {
-
-namespace {
-
-/// The page on which the value of that key is entered; Start has the product pack.
-QString stepOf(const QString &where)
-{
-    if (isUnder(where, {u"connections"_s, u"databases"_s}))
-        return u"databases"_s;
-    return isUnder(where, {u"deploymentSync"_s, u"svn"_s}) ? u"deployment-synchronizer"_s
-                                                           : u"start"_s;
-}
-
-} // namespace
 
 PlannedChanges &PlannedChanges::of(PlanSession &session)
 {
@@ -50,13 +38,13 @@ void PlannedChanges::request()
         return;
     ClusterWork input = workOf(m_session);
     if (input.profile == nullptr)
-        return setNotPossible({tr("Choose a supported product")}, u"start"_s);
+        return setNotPossible({tr("Choose a supported product")}, u"product"_s);
     const auto hasFiles = [this](const NodePlan &node) {
         return !node.snapshot.isEmpty() || m_session.packs().homes.contains(node.home);
     };
     if (input.source.isEmpty() &&
         (input.plan.nodes.isEmpty() || !std::ranges::all_of(input.plan.nodes, hasFiles)))
-        return setNotPossible({tr("Choose a product pack")}, u"start"_s);
+        return setNotPossible({tr("Choose a product pack")}, u"source"_s);
     if (input.plan.nodes.isEmpty())
         return setNotPossible({tr("Add nodes to the plan")}, u"nodes"_s);
     for (const QString &name : databasePasswordNames(input.plan) + QStringList(kSvnPasswordName)) {
@@ -95,16 +83,17 @@ void PlannedChanges::finish()
         return;
     const Result<ClusterPreview> result = m_watcher.result();
     if (!result)
-        return setNotPossible(result.error(), stepOf(result.error().where));
+        return setNotPossible(result.error(), result.error().where);
     m_preview = *result;
     m_state = State::Ready;
     emit changed();
 }
 
-void PlannedChanges::setNotPossible(const Error &error, const QString &stepToFix)
+void PlannedChanges::setNotPossible(const Error &error, const QString &where)
 {
     m_error = error;
-    m_stepToFix = stepToFix;
+    const QString step = stepOfKey(where);
+    m_stepToFix = step.isEmpty() ? u"start"_s : step;
     m_state = State::NotPossible;
     emit changed();
 }

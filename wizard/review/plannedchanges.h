@@ -45,7 +45,7 @@ private:
     explicit PlannedChanges(PlanSession &session);
     void outdate();
     void finish();
-    void setNotPossible(const Error &error, const QString &stepToFix);
+    void setNotPossible(const Error &error, const QString &where);
 
     PlanSession &m_session;
     QFutureWatcher<Result<ClusterPreview>> m_watcher; ///< of the newest computation only

@@ -39,8 +39,7 @@ QStringList idsOf(const QList<RunbookStep> &steps)
 } // namespace
 
 RunbookPage::RunbookPage(PlanSession &session)
-    : PlanPage(session, {stepTitle(u"next-steps"_s), tr("Steps to install and start the cluster.")},
-               {}),
+    : PlanPage(session, u"next-steps"_s, tr("Steps to install and start the cluster.")),
       m_place(newLayout<QVBoxLayout>())
 {
     QPushButton *copy = addHeaderButton(u"copy"_s, tr("Copy &runbook"), u"copyRunbookButton"_s);

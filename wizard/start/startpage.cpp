@@ -43,10 +43,8 @@ QString draggedZip(const QMimeData &data)
 } // namespace
 
 StartPage::StartPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"start"_s),
-                tr("Choose a product and a deployment pattern, or open an existing plan.")},
-               {u"source"_s, u"product"_s, u"pattern"_s}),
+    : PlanPage(session, u"start"_s,
+               tr("Choose a product and a deployment pattern, or open an existing plan.")),
       m_recent(new RecentPlans(this))
 {
     const Grid grid(this);

@@ -14,20 +14,32 @@ namespace {
 struct StepName {
     QLatin1StringView id;
     const char *title;
+    QLatin1StringView keys = {}; ///< of the plan that its page shows, separated by blanks
 };
 constexpr std::array kStepNames{
-    StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Start")},
-    StepName{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases")},
-    StepName{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store")},
-    StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes and roles")},
+    StepName{"start"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Start"), "source product pattern"_L1},
+    StepName{"databases"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Databases"),
+             "connections databases registry"_L1},
+    StepName{"event-store"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Event store"),
+             "eventStore hosts"_L1},
+    StepName{"nodes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Nodes and roles"),
+             "nodes cluster spark eventProcessor"_L1},
     StepName{"deployment-synchronizer"_L1,
-             QT_TRANSLATE_NOOP("das::StepNames", "Deployment synchronizer")},
-    StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology")},
+             QT_TRANSLATE_NOOP("das::StepNames", "Deployment synchronizer"),
+             "deploymentSync svn"_L1},
+    StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology"), "remark"_L1},
     StepName{"changes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Changes")},
     StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
     StepName{"next-steps"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Runbook")},
     StepName{"verify"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Verify")},
 };
+
+const StepName &stepNamed(const QString &id)
+{
+    const auto *step = std::ranges::find(kStepNames, id, &StepName::id);
+    Q_ASSERT(step != kStepNames.end());
+    return *step;
+}
 
 } // namespace
 
@@ -41,9 +53,20 @@ QStringList stepIds()
 
 QString stepTitle(const QString &id)
 {
-    const auto *step = std::ranges::find(kStepNames, id, &StepName::id);
-    Q_ASSERT(step != kStepNames.end());
-    return QCoreApplication::translate("das::StepNames", step->title);
+    return QCoreApplication::translate("das::StepNames", stepNamed(id).title);
+}
+
+QStringList stepKeys(const QString &id)
+{
+    return QString(stepNamed(id).keys).split(u' ', Qt::SkipEmptyParts);
+}
+
+QString stepOfKey(const QString &where)
+{
+    const QString key = where.section(u'/', 0, 0);
+    const auto *step = std::ranges::find_if(
+        kStepNames, [&key](const StepName &each) { return stepKeys(each.id).contains(key); });
+    return step == kStepNames.end() ? QString() : step->id;
 }
 
 QString namingPages(QString text, QString *step)

@@ -12,6 +12,11 @@ QStringList stepIds();
 /// "Nodes and roles" of "nodes", in the language that the program speaks now.
 QString stepTitle(const QString &id);
 
+/// The keys of the plan that the page of a step shows: "eventStore", "hosts".
+QStringList stepKeys(const QString &id);
+/// The step whose page has the field of "cluster/domain"; empty if there is none.
+QString stepOfKey(const QString &where);
+
 /// A text for all front ends as the window says it: "das-setup diff" is "page Changes" here. `step`
 /// becomes the page that it names, if it names one.
 QString namingPages(QString text, QString *step = nullptr);

@@ -63,10 +63,8 @@ QString nodeNamedIn(const QString &path, const ClusterPlan &plan)
 } // namespace
 
 VerifyPage::VerifyPage(PlanSession &session)
-    : PlanPage(session,
-               {stepTitle(u"verify"_s),
-                tr("Verify in the logs that all nodes have joined the cluster.")},
-               {}),
+    : PlanPage(session, u"verify"_s,
+               tr("Verify in the logs that all nodes have joined the cluster.")),
       m_logs(new ClusterLogs(session, this)),
       m_model(new LogTableModel(this)),
       m_summary(new LogsSummary),
