@@ -114,7 +114,7 @@ add_library(das_wizard STATIC
     verify/fetchedlogs.cpp
     verify/logsjob.cpp
     verify/logssummary.cpp
-    verify/logtablemodel.cpp
+    verify/logrows.cpp
     verify/verifypage.cpp
     widgets/celldelegate.cpp
     widgets/chevronbutton.cpp

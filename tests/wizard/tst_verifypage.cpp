@@ -5,7 +5,7 @@
 #include "support/sanitizers.h"
 #include "support/wizarddriver.h"
 #include "verify/clusterlogs.h"
-#include "verify/logtablemodel.h"
+#include "verify/logrows.h"
 #include "verify/verifypage.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/issuepanel.h"
@@ -131,14 +131,14 @@ public:
     }
 
     QTableView *table() { return driver.find<QTableView>(u"logsTable"_s); }
-    QString cell(int row, LogTableModel::Column column)
+    QString cell(int row, LogColumn column)
     {
         return table()->model()->index(row, column).data().toString();
     }
     void select(const QString &node)
     {
         for (int row = 0; row < table()->model()->rowCount(); ++row) {
-            if (cell(row, LogTableModel::NodeColumn) == node)
+            if (cell(row, LogNodeColumn) == node)
                 table()->selectRow(row);
         }
     }
@@ -198,8 +198,8 @@ private slots:
         QTRY_COMPARE(sample.summary(), u"Not started"_s);
         QCOMPARE(sample.page()->status().state, StepState::NotVisited);
         QCOMPARE(sample.table()->model()->rowCount(), 7);
-        QCOMPARE(sample.cell(0, LogTableModel::StateColumn), u"no log"_s);
-        QCOMPARE(sample.cell(0, LogTableModel::SaysColumn), sample.logOf(u"receiver1"_s));
+        QCOMPARE(sample.cell(0, LogStateColumn), u"no log"_s);
+        QCOMPARE(sample.cell(0, LogSaysColumn), sample.logOf(u"receiver1"_s));
         QCOMPARE(sample.issues(), QStringList());
         QVERIFY(!sample.driver.find(u"clusterAccess"_s)->isVisible());
         sample.driver.shot(u"verify-not-started"_s);
@@ -207,7 +207,7 @@ private slots:
         Sample elsewhere(false);
         QTRY_COMPARE(elsewhere.headline(), u"No logs found"_s);
         QCOMPARE(elsewhere.summary(), u"No log chosen"_s);
-        QCOMPARE(elsewhere.cell(0, LogTableModel::StateColumn), u"no log chosen"_s);
+        QCOMPARE(elsewhere.cell(0, LogStateColumn), u"no log chosen"_s);
         elsewhere.driver.shot(u"verify-no-homes"_s);
     }
 
@@ -235,9 +235,9 @@ private slots:
         QTRY_COMPARE(sample.summary(), u"2 of 7 joined"_s);
         QCOMPARE(sample.headline(), u"2 of 7 have joined so far"_s);
         QCOMPARE(sample.page()->status().state, StepState::Running);
-        QCOMPARE(sample.cell(0, LogTableModel::StateColumn), u"joined"_s);
-        QCOMPARE(sample.cell(0, LogTableModel::JoinedColumn), u"1 of 6"_s);
-        QCOMPARE(sample.cell(1, LogTableModel::StateColumn), u"no log"_s);
+        QCOMPARE(sample.cell(0, LogStateColumn), u"joined"_s);
+        QCOMPARE(sample.cell(0, LogJoinedColumn), u"1 of 6"_s);
+        QCOMPARE(sample.cell(1, LogStateColumn), u"no log"_s);
         const QStringList withoutLog = sample.issues().filter(u"no log"_s);
         QCOMPARE(withoutLog.size(), 1);
         QVERIFY(withoutLog.first().startsWith(u"receiver2, analyzer1"_s));
@@ -250,7 +250,7 @@ private slots:
         QTRY_COMPARE(sample.headline(), u"All 7 nodes have joined the cluster"_s);
         QTRY_COMPARE(sample.summary(), u"7 of 7 joined"_s);
         QVERIFY(sample.table()->hasFocus());
-        QCOMPARE(sample.cell(0, LogTableModel::StateColumn), u"joined"_s);
+        QCOMPARE(sample.cell(0, LogStateColumn), u"joined"_s);
     }
 
     void healthy_cluster_is_said_to_be_so()
@@ -266,7 +266,7 @@ private slots:
         QVERIFY(sample.driver.find(u"openConsoleButton"_s)->isVisible());
         sample.driver.click(u"copyPublishersButton"_s);
         QVERIFY(QGuiApplication::clipboard()->text().contains("{tcp://"_L1));
-        QVERIFY(sample.cell(2, LogTableModel::SaysColumn).contains(u"Spark master"_s));
+        QVERIFY(sample.cell(2, LogSaysColumn).contains(u"Spark master"_s));
     }
 
     void two_clusters_are_told_apart()
@@ -297,7 +297,7 @@ private slots:
         QTRY_COMPARE(sample.page()->status().state, StepState::Error);
         QVERIFY(sample.headline().startsWith(u"1 error"_s));
         QVERIFY(sample.summary().startsWith(u"1 error"_s));
-        QCOMPARE(sample.cell(0, LogTableModel::NodeColumn), u"indexer1"_s);
+        QCOMPARE(sample.cell(0, LogNodeColumn), u"indexer1"_s);
         QCOMPARE(sample.issues().size(), 1);
         const QString issue = sample.issues().last();
         QVERIFY2(issue.startsWith(u"indexer1: "_s), qPrintable(issue));
@@ -348,13 +348,13 @@ private slots:
         QVERIFY(QFile::rename(log, log + u".2016-09-21"_s));
         sample.cluster.add(u"receiver1"_s, u"ERROR"_s, u"a.B"_s, u"after midnight"_s);
         sample.append(u"receiver1"_s);
-        QTRY_COMPARE(sample.cell(0, LogTableModel::StateColumn), u"joined, 1 warning"_s);
+        QTRY_COMPARE(sample.cell(0, LogStateColumn), u"joined, 1 warning"_s);
         QVERIFY(sample.headline().startsWith(u"All 7 nodes have joined the cluster, 1 warning"_s));
         QCOMPARE(sample.summary(), u"7 of 7 joined"_s); // from the rotated file
         QVERIFY(sample.issues().join(u' ').contains(log + u":1"_s));
         QVERIFY(QFile::remove(log));
         QVERIFY(QFile::remove(log + u".2016-09-21"_s));
-        QTRY_COMPARE(sample.cell(0, LogTableModel::StateColumn), u"no log"_s);
+        QTRY_COMPARE(sample.cell(0, LogStateColumn), u"no log"_s);
     }
 
     void chosen_log_counts_instead_of_the_one_in_the_home()
@@ -368,10 +368,10 @@ private slots:
         QVERIFY(!sample.driver.find(u"chooseLogButton"_s)->isEnabled());
         sample.select(u"dashboard"_s);
         sample.driver.click(u"chooseLogButton"_s);
-        QTRY_COMPARE(sample.cell(0, LogTableModel::StateColumn), u"stopped"_s);
+        QTRY_COMPARE(sample.cell(0, LogStateColumn), u"stopped"_s);
         QCOMPARE(sample.driver.find<ElidedLabel>(u"logLabel"_s)->text(), other);
         sample.driver.click(u"homeLogButton"_s);
-        QTRY_COMPARE(sample.cell(6, LogTableModel::StateColumn), u"joined"_s);
+        QTRY_COMPARE(sample.cell(6, LogStateColumn), u"joined"_s);
         QVERIFY(!sample.driver.find(u"homeLogButton"_s)->isVisible());
         QTest::keyClick(sample.table(), Qt::Key_Space);
         QTRY_COMPARE(sample.driver.find<ElidedLabel>(u"logLabel"_s)->text(), other);
@@ -391,13 +391,13 @@ private slots:
         sample.drop(files, {5, 5});
         QVERIFY(sample.driver.dialogs().shown.join(u' ').contains(u"receiver17.log"_s));
         QTRY_COMPARE(sample.summary(), u"6 of 7 joined"_s); // receiver1 alone logs the others
-        QCOMPARE(sample.cell(0, LogTableModel::StateColumn), u"no log chosen"_s);
+        QCOMPARE(sample.cell(0, LogStateColumn), u"no log chosen"_s);
         const QString first = sample.path(u"any.log"_s);
         save(first, sample.cluster.log(u"receiver1"_s));
         QTableView *table = sample.table();
         const QRect row = table->visualRect(table->model()->index(0, 0));
         sample.drop({first}, table->viewport()->mapTo(sample.page(), row.center()));
-        QTRY_COMPARE(sample.cell(0, LogTableModel::StateColumn), u"joined"_s);
+        QTRY_COMPARE(sample.cell(0, LogStateColumn), u"joined"_s);
         QTRY_COMPARE(sample.headline(), u"All 7 nodes have joined the cluster"_s);
     }
 

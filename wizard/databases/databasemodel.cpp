@@ -5,7 +5,6 @@
 #include "session/plansession.h"
 #include "support/text.h"
 #include "widgets/celldelegate.h"
-#include "widgets/statedelegate.h"
 
 #include <algorithm>
 
@@ -26,7 +25,7 @@ QString embeddedText()
     return DatabaseModel::tr("H2 file on each node");
 }
 
-DatabaseState nothingToDo()
+StateText nothingToDo()
 {
     return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
 }
@@ -66,7 +65,8 @@ DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
             .text = &DatabaseRow::password,
             .help = tr("The password of this user. Leave it empty to use the one above. It is not "
                        "saved in the plan.")},
-           {tr("State"), [](const DatabaseRow &row) { return row.state.words; }}},
+           {tr("State"), [](const DatabaseRow &row) { return row.state.words; },
+            [](const DatabaseRow &row) { return row.state.icon; }}},
           parent),
       m_session(session)
 {
@@ -82,8 +82,6 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
         return {};
     const DatabaseRow &row = rows()[index.row()];
     const int column = index.column();
-    if (role == StateDelegate::IconRole && column == StateColumn)
-        return row.state.icon;
     if (role == CellDelegate::ChoicesRole)
         return column == ConnectionColumn || (row.isChosen && isEditable(row, column))
                    ? placesOf(row)

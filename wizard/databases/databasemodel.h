@@ -18,7 +18,7 @@ struct DatabaseRow {
     QString password = {};  ///< only whether there is one
     bool isAccount = false; ///< the database is an account there
     bool isChosen = false;  ///< its name says where it lies, and is chosen from a list
-    DatabaseState state = {};
+    StateText state = {};
 
     bool operator==(const DatabaseRow &) const = default;
 };

@@ -11,7 +11,6 @@
 #include "probe/probe.h"
 #include "product/jarbutton.h"
 #include "support/text.h"
-#include "widgets/celldelegate.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/form.h"
@@ -19,7 +18,6 @@
 #include "widgets/plantable.h"
 #include "widgets/popover.h"
 #include "widgets/secondarylabel.h"
-#include "widgets/statedelegate.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -189,12 +187,7 @@ void DatabasesPage::addTable()
     m_table = new PlanTable(u"databasesTable"_s);
     m_table->setAccessibleName(tr("Databases"));
     m_table->setModel(m_model);
-    m_table->setItemDelegateForColumn(DatabaseModel::StateColumn, new StateDelegate(m_table));
     m_table->setHeightByRows(1, 12);
-    connect(m_table, &PlanTable::clicked, m_table, [this](const QModelIndex &index) {
-        if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty())
-            m_table->edit(index);
-    });
     m_form->addWidget(m_table);
     m_localHint = new SecondaryLabel;
     m_localHint->setObjectName(u"localDatabasesLabel"_s);

@@ -25,7 +25,7 @@ const ProbeReport *databasesReport(const ConnectionTest &test)
     return found == test.reports.end() ? nullptr : &*found;
 }
 
-DatabaseState presentState(const ProbeReport &report, const QString &name)
+StateText presentState(const ProbeReport &report, const QString &name)
 {
     const QJsonValue count = report.facts.value(u"tableCounts"_s).toObject().value(name);
     if (!count.isDouble())
@@ -63,8 +63,8 @@ ConnectionTest loudPart(ConnectionTest test)
 
 } // namespace
 
-DatabaseState databaseState(const QList<ConnectionTest> &tests,
-                            const DatabaseConnection &connection, const QStringList &names)
+StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnection &connection,
+                        const QStringList &names)
 {
     const QString where = connectionKey(connection, "host"_L1);
     for (const ConnectionTest &test : tests) {
@@ -89,7 +89,7 @@ DatabaseState databaseState(const QList<ConnectionTest> &tests,
         if (count > 0)
             return {icon, Text::tr("%1 of %2 missing").arg(count).arg(names.size())};
         return names.size() == 1 ? presentState(*report, names.first())
-                                 : DatabaseState{u"ok"_s, Text::tr("all exist")};
+                                 : StateText{u"ok"_s, Text::tr("all exist")};
     }
     return {u"todo"_s, Text::tr("not tested")};
 }

@@ -1,20 +1,13 @@
 #pragma once
 
 #include "connections/connectionrows.h"
+#include "steps/stepstatus.h"
 
 namespace das {
 
-/// What is known of a database: an icon of resources/icons, and words for it.
-struct DatabaseState {
-    QString icon;
-    QString words;
-
-    bool operator==(const DatabaseState &) const = default;
-};
-
 /// What the tests found of these databases of a connection: one, or those of all nodes.
-DatabaseState databaseState(const QList<ConnectionTest> &tests,
-                            const DatabaseConnection &connection, const QStringList &names);
+StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnection &connection,
+                        const QStringList &names);
 
 /// The databases that are missing and may be created with the account of their connection.
 QStringList databasesToCreate(const QList<ConnectionTest> &tests);

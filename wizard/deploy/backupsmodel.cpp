@@ -1,7 +1,6 @@
 #include "deploy/backupsmodel.h"
 
 #include "support/oneline.h"
-#include "widgets/statedelegate.h"
 
 #include <QFileInfo>
 #include <QLocale>
@@ -27,6 +26,11 @@ QString editedText(const BackupHome &home)
     const QString names = namesOf(editedFiles(home));
     return names.isEmpty() ? BackupsModel::tr("no files")
                            : BackupsModel::tr("%1, %2").arg(names, home.editedAt);
+}
+
+QString editedIcon(const BackupHome &home)
+{
+    return home.files.isEmpty() ? u"todo"_s : home.editedAt.isEmpty() ? u"ok"_s : u"warning"_s;
 }
 
 QString pathsOf(const QList<RestoredFile> &files)
@@ -56,9 +60,14 @@ QList<RestoredFile> editedFiles(const BackupHome &home)
 
 BackupsModel::BackupsModel(QObject *parent)
     : RowsModel({{.title = tr("Node"), .text = &BackupHome::node},
-                 {.title = tr("Files to restore"), .text = whatOf},
+                 {.title = tr("Files to restore"),
+                  .text = whatOf,
+                  .toolTip = [](const BackupHome &home) { return pathsOf(home.files); }},
                  {.title = tr("Files"), .text = countOf, .isNumber = true},
-                 {.title = tr("Edited later"), .text = editedText}},
+                 {.title = tr("Edited later"),
+                  .text = editedText,
+                  .icon = editedIcon,
+                  .toolTip = [](const BackupHome &home) { return pathsOf(editedFiles(home)); }}},
                 parent)
 {
 }
@@ -76,12 +85,6 @@ QVariant BackupsModel::data(const QModelIndex &index, int role) const
     const BackupHome &home = rows()[index.row()];
     if (role == Qt::CheckStateRole && index.column() == NodeColumn)
         return home.isChosen ? Qt::Checked : Qt::Unchecked;
-    if (role == StateDelegate::IconRole && index.column() == EditedColumn)
-        return home.files.isEmpty() ? u"todo"_s : home.editedAt.isEmpty() ? u"ok"_s : u"warning"_s;
-    if (role == Qt::ToolTipRole && index.column() == FilesColumn)
-        return pathsOf(home.files);
-    if (role == Qt::ToolTipRole && index.column() == EditedColumn)
-        return pathsOf(editedFiles(home));
     return RowsModel::data(index, role);
 }
 

@@ -6,7 +6,6 @@
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
 #include "widgets/secondarylabel.h"
-#include "widgets/statedelegate.h"
 
 #include <QDialog>
 #include <QLocale>
@@ -50,7 +49,6 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
       m_showChanges(newButton(tr("Show &changes"), u"showBackupChangesButton"_s))
 {
     addFields();
-    m_table->setItemDelegateForColumn(BackupsModel::EditedColumn, new StateDelegate(m_table));
     connect(m_table, &PlanTable::chooseRequested, this, &BackupsTarget::toggleSelected);
     connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
     connect(m_timesTable->selectionModel(), &QItemSelectionModel::selectionChanged, this,

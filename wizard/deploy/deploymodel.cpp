@@ -1,7 +1,6 @@
 #include "deploy/deploymodel.h"
 
 #include "support/literals.h"
-#include "widgets/statedelegate.h"
 
 #include <QLocale>
 
@@ -9,9 +8,9 @@ namespace das {
 
 namespace {
 
-QString stateIconOf(DeployState state)
+QString stateIconOf(const DeployRow &row)
 {
-    switch (state) {
+    switch (row.state) {
     case DeployState::Writing:
         return u"running"_s;
     case DeployState::Done:
@@ -59,7 +58,7 @@ QString filesOf(const DeployRow &row)
 
 DeployModel::DeployModel(const QString &name, const RowColumn<DeployRow> &last, QObject *parent)
     : RowsModel({{name, &DeployRow::name},
-                 {tr("State"), stateTextOf},
+                 {tr("State"), stateTextOf, stateIconOf, stateTextOf},
                  {.title = tr("Files"), .text = filesOf, .isNumber = true},
                  last},
                 parent)
@@ -91,15 +90,6 @@ void DeployModel::setStates(const std::function<DeployState(int)> &stateOf)
         row.text.clear();
     }
     setRows(changed);
-}
-
-QVariant DeployModel::data(const QModelIndex &index, int role) const
-{
-    if (role == StateDelegate::IconRole && index.isValid() && index.column() == StateColumn)
-        return stateIconOf(rows()[index.row()].state);
-    // An error or a path may be longer than the column.
-    const bool isCut = index.column() == StateColumn || index.column() == LastColumn;
-    return RowsModel::data(index, role == Qt::ToolTipRole && isCut ? Qt::DisplayRole : role);
 }
 
 } // namespace das

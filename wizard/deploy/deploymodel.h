@@ -33,8 +33,6 @@ public:
     /// All rows that are not left out.
     void setAll(DeployState state);
 
-    QVariant data(const QModelIndex &index, int role) const override;
-
 private:
     void setStates(const std::function<DeployState(int)> &stateOf);
 };

@@ -1,12 +1,8 @@
 #include "deploy/deploytarget.h"
 
-#include "deploy/deploymodel.h"
 #include "look/grid.h"
-#include "widgets/plantable.h"
-#include "widgets/statedelegate.h"
 
 #include <QGridLayout>
-#include <QHeaderView>
 #include <QLabel>
 #include <QtConcurrentRun>
 
@@ -59,29 +55,6 @@ QString DeployTarget::countText(int n) const
 QString DeployTarget::stopText() const
 {
     return tr("If you stop, no incomplete files remain.");
-}
-
-PlanTable *DeployTarget::newList(QAbstractItemModel *model, const QString &objectName,
-                                 const QString &accessibleName, const QList<qreal> &leastWidths,
-                                 int wideColumn)
-{
-    auto *table = new PlanTable(objectName);
-    table->setAccessibleName(accessibleName);
-    table->setModel(model);
-    table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->setLeastWidths(leastWidths);
-    table->horizontalHeader()->setStretchLastSection(false);
-    table->horizontalHeader()->setSectionResizeMode(wideColumn, QHeaderView::Stretch);
-    return table;
-}
-
-PlanTable *DeployTarget::newTable(DeployModel *model, const QString &objectName,
-                                  const QString &accessibleName, const QList<qreal> &leastWidths)
-{
-    PlanTable *table =
-        newList(model, objectName, accessibleName, leastWidths, DeployModel::StateColumn);
-    table->setItemDelegateForColumn(DeployModel::StateColumn, new StateDelegate(table));
-    return table;
 }
 
 QGridLayout *DeployTarget::newFieldGrid(QWidget *parent)

@@ -11,14 +11,12 @@
 #include <atomic>
 #include <memory>
 
-class QAbstractItemModel;
 class QGridLayout;
 class QLabel;
 
 namespace das {
 
 class PlanTable;
-class DeployModel;
 
 /// What the panel of the Write page says.
 struct DeployMessage {
@@ -125,13 +123,6 @@ protected:
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
     PlanPage &page() const { return m_page; }
-    /// A table that is only looked at and chosen from; `wideColumn` takes what the others leave.
-    static PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
-                              const QString &accessibleName, const QList<qreal> &leastWidths,
-                              int wideColumn);
-    /// Such a table of what is written.
-    static PlanTable *newTable(DeployModel *model, const QString &objectName,
-                               const QString &accessibleName, const QList<qreal> &leastWidths);
 
 private:
     PlanPage &m_page;

@@ -62,8 +62,13 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
                    {u"homes"_s, tr("On this compu&ter"),
                     tr("Changes the installation folders on this computer and keeps a backup.")}),
       m_restore(new HomeRestore(this)),
-      m_model(new DeployModel(tr("Node"), {tr("Installation folder"), &DeployRow::last}, this)),
-      m_table(newTable(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40}))
+      m_model(new DeployModel(tr("Node"),
+                              {.title = tr("Installation folder"),
+                               .text = &DeployRow::last,
+                               .toolTip = &DeployRow::last},
+                              this)),
+      m_table(newList(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40},
+                      DeployModel::StateColumn))
 {
     connect(m_restore, &HomeRestore::finished, this, [this] {
         outdate();

@@ -9,23 +9,6 @@ namespace das {
 
 namespace {
 
-/// The step that a column stands for; Waiting: none.
-RolloutStep stepOf(int column)
-{
-    switch (column) {
-    case RolloutModel::ReachedColumn:
-        return RolloutStep::Reached;
-    case RolloutModel::ConfiguredColumn:
-        return RolloutStep::Configured;
-    case RolloutModel::StartedColumn:
-        return RolloutStep::Started;
-    case RolloutModel::JoinedColumn:
-        return RolloutStep::Joined;
-    default:
-        return RolloutStep::Waiting;
-    }
-}
-
 QString iconOf(const NodeProgress &node, RolloutStep step)
 {
     if (node.step == RolloutStep::PutBack)
@@ -36,6 +19,12 @@ QString iconOf(const NodeProgress &node, RolloutStep step)
     if (node.hasFailed)
         return isNext ? u"error"_s : u"skipped"_s;
     return node.isUnderWay && isNext ? u"running"_s : u"todo"_s;
+}
+
+RowColumn<NodeProgress> stepColumn(const QString &title, RolloutStep step)
+{
+    return {.title = title,
+            .icon = [step](const NodeProgress &node) { return iconOf(node, step); }};
 }
 
 QString wordOf(const QString &icon)
@@ -79,11 +68,11 @@ RolloutModel::RolloutModel(QObject *parent)
                   .help = tr("Nodes with the same number start together, when those before have "
                              "joined. Nodes without a number keep running.")},
                  {.title = tr("Node"), .text = &NodeProgress::node},
-                 {tr("Reached"), {}},
-                 {tr("Configured"), {}},
-                 {tr("Started"), {}},
-                 {tr("Joined"), {}},
-                 {.title = tr("Latest message"), .text = textOf}},
+                 stepColumn(tr("Reached"), RolloutStep::Reached),
+                 stepColumn(tr("Configured"), RolloutStep::Configured),
+                 stepColumn(tr("Started"), RolloutStep::Started),
+                 stepColumn(tr("Joined"), RolloutStep::Joined),
+                 {.title = tr("Latest message"), .text = textOf, .toolTip = detailsOf}},
                 parent)
 {
 }
@@ -100,18 +89,11 @@ QVariant RolloutModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const NodeProgress &node = rows()[index.row()];
-    if (const RolloutStep step = stepOf(index.column()); step != RolloutStep::Waiting) {
-        const QString icon = iconOf(node, step);
-        if (role == StateDelegate::IconRole)
-            return icon;
-        if (role == Qt::AccessibleTextRole)
-            return wordOf(icon);
-    }
-    if (role == Qt::BackgroundRole && node.hasFailed)
+    const QVariant icon = RowsModel::data(index, StateDelegate::IconRole);
+    if (role == Qt::AccessibleTextRole && icon.isValid())
+        return wordOf(icon.toString());
+    if (role == Qt::BackgroundRole && rows()[index.row()].hasFailed)
         return semanticTint(Semantic::Error, QApplication::palette());
-    if (role == Qt::ToolTipRole && index.column() == TextColumn)
-        return detailsOf(node);
     return RowsModel::data(index, role);
 }
 

@@ -7,7 +7,6 @@
 #include "review/changesjob.h"
 #include "review/plannedchanges.h"
 #include "widgets/plantable.h"
-#include "widgets/statedelegate.h"
 
 #include <QtConcurrent>
 
@@ -23,14 +22,9 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
       m_model(new RolloutModel(this)),
       m_look(new NodeCheckRun(this)),
       m_fields(new RolloutFields(DeploymentState::of(session).access())),
-      m_table(new PlanTable(u"rolloutTable"_s))
+      m_table(newList(m_model, u"rolloutTable"_s, tr("Nodes"), {6, 14, 9, 9, 9, 9, 20},
+                      RolloutModel::TextColumn))
 {
-    m_table->setAccessibleName(tr("Nodes"));
-    m_table->setModel(m_model);
-    for (int column = RolloutModel::ReachedColumn; column <= RolloutModel::JoinedColumn; ++column)
-        m_table->setItemDelegateForColumn(column, new StateDelegate(m_table));
-    m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setLeastWidths({6, 14, 9, 9, 9, 9, 20});
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });
     connect(m_fields, &RolloutFields::edited, this, &DeployTarget::changed);

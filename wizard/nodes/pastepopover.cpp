@@ -67,10 +67,6 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
     m_table->setModel(m_model);
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
-    connect(m_table, &PlanTable::clicked, m_table, [this](const QModelIndex &index) {
-        if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty())
-            m_table->edit(index);
-    });
     connect(m_model, &QStandardItemModel::itemChanged, this, [this](const QStandardItem *item) {
         // Not at once: the editor still belongs to the row that is made anew.
         QMetaObject::invokeMethod(

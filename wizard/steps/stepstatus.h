@@ -20,6 +20,14 @@ struct StepStatus {
     bool operator==(const StepStatus &) const = default;
 };
 
+/// A state in a cell of a table: an icon of resources/icons, and words for it.
+struct StateText {
+    QString icon;
+    QString words;
+
+    bool operator==(const StateText &) const = default;
+};
+
 /// An empty text stays empty.
 QString withFullStop(const QString &text);
 /// `sentence`, then what to do as a sentence of its own where only a person can do it.

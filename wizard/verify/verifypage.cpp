@@ -5,20 +5,18 @@
 #include "verify/causesview.h"
 #include "verify/clusteraccess.h"
 #include "verify/clusterlogs.h"
+#include "verify/logrows.h"
 #include "verify/logssummary.h"
-#include "verify/logtablemodel.h"
 #include "verify/verdicttext.h"
 #include "widgets/controls.h"
 #include "widgets/elidedlabel.h"
 #include "widgets/emptystate.h"
 #include "widgets/plantable.h"
-#include "widgets/statedelegate.h"
 
 #include <QDragEnterEvent>
 #include <QDropEvent>
 #include <QFileInfo>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QMimeData>
 #include <QPushButton>
 #include <QRegularExpression>
@@ -66,7 +64,7 @@ VerifyPage::VerifyPage(PlanSession &session)
     : PlanPage(session, u"verify"_s,
                tr("Verify in the logs that all nodes have joined the cluster.")),
       m_logs(new ClusterLogs(session, this)),
-      m_model(new LogTableModel(this)),
+      m_model(new RowsModel<LogRow>(logColumns(), this)),
       m_summary(new LogsSummary),
       m_causes(new CausesView)
 {
@@ -171,16 +169,10 @@ void VerifyPage::dropEvent(QDropEvent *event)
 
 void VerifyPage::addTable()
 {
-    m_table = new PlanTable(u"logsTable"_s);
-    m_table->setAccessibleName(tr("Nodes and their logs"));
-    m_table->setModel(m_model);
+    m_table = newList(m_model, u"logsTable"_s, tr("Nodes and their logs"), {18, 24, 14, 0},
+                      LogSaysColumn);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setItemDelegateForColumn(LogTableModel::StateColumn, new StateDelegate(m_table));
-    m_table->setLeastWidths({18, 24, 14, 0});
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_table->horizontalHeader()->setSectionResizeMode(LogTableModel::SaysColumn,
-                                                      QHeaderView::Stretch);
     m_noNodes = new EmptyState(u"server"_s, tr("No nodes"),
                                tr("Add nodes, deploy them and start them."), m_table->viewport());
     QPushButton *add = newButton(tr("Add &nodes"), u"goButton"_s);

@@ -10,7 +10,9 @@ class CausesView;
 class ClusterLogs;
 class ElidedLabel;
 class EmptyState;
-class LogTableModel;
+struct LogRow;
+template <typename Row>
+class RowsModel;
 class LogsSummary;
 class PlanTable;
 
@@ -53,7 +55,7 @@ private:
 
     StepStatus m_status; ///< that was told last
     ClusterLogs *m_logs;
-    LogTableModel *m_model;
+    RowsModel<LogRow> *m_model;
     LogsSummary *m_summary;
     CausesView *m_causes;
     PlanTable *m_table = nullptr;

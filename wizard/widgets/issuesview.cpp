@@ -146,10 +146,8 @@ public:
     {
         if (!checkIndex(index, CheckIndexOption::IndexIsValid))
             return {};
-        const IssueRow &row = rows()[index.row()];
-        if (role == Qt::ToolTipRole && !row.place.isEmpty())
-            return row.place;
-        return role == Qt::AccessibleTextRole ? spoken(row) : RowsModel::data(index, role);
+        return role == Qt::AccessibleTextRole ? spoken(rows()[index.row()])
+                                              : RowsModel::data(index, role);
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override
     {
@@ -181,7 +179,8 @@ IssueRow rowOf(const Issue &issue)
 }
 
 IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
-    : m_model(new IssuesModel({{tr("Issues"), &IssueRow::title}}, this))
+    : m_model(new IssuesModel(
+          {{.title = tr("Issues"), .text = &IssueRow::title, .toolTip = &IssueRow::place}}, this))
 {
     setObjectName(objectName);
     setAccessibleName(accessibleName);

@@ -2,6 +2,7 @@
 
 #include "widgets/celldelegate.h"
 #include "widgets/controls.h"
+#include "widgets/statedelegate.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -55,6 +56,19 @@ PlanTable::PlanTable(const QString &objectName, QWidget *parent) : QTableView(pa
     horizontalHeader()->setSectionsClickable(false);
     applyGrid();
     followItemViewPalette(*this);
+    connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
+        if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty())
+            edit(index);
+    });
+}
+
+void PlanTable::setModel(QAbstractItemModel *model)
+{
+    QTableView::setModel(model);
+    for (int column = 0; column < model->columnCount(); ++column) {
+        if (model->headerData(column, Qt::Horizontal, StateDelegate::IconRole).toBool())
+            setItemDelegateForColumn(column, new StateDelegate(this));
+    }
 }
 
 void PlanTable::shareWidth()
@@ -141,6 +155,19 @@ void PlanTable::applyGrid()
     verticalHeader()->setMinimumSectionSize(row);
     verticalHeader()->setDefaultSectionSize(row);
     horizontalHeader()->setFixedHeight(row);
+}
+
+PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
+                   const QString &accessibleName, const QList<qreal> &leastWidths, int wideColumn)
+{
+    auto *table = new PlanTable(objectName);
+    table->setAccessibleName(accessibleName);
+    table->setModel(model);
+    table->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    table->setLeastWidths(leastWidths);
+    table->horizontalHeader()->setStretchLastSection(false);
+    table->horizontalHeader()->setSectionResizeMode(wideColumn, QHeaderView::Stretch);
+    return table;
 }
 
 } // namespace das

@@ -19,6 +19,9 @@ class PlanTable : public QTableView {
 public:
     explicit PlanTable(const QString &objectName, QWidget *parent = nullptr);
 
+    /// Columns with icons get a StateDelegate.
+    void setModel(QAbstractItemModel *model) override;
+
     /// The least widths of the columns, in x.
     void setLeastWidths(const QList<qreal> &widths) { m_leastWidths = widths; }
     /// shareColumns(), by their content. To be called whenever that changes.
@@ -50,5 +53,9 @@ private:
     int m_minimumRows = 2;
     int m_maximumRows = 0; ///< 0: the least, and what a layout adds
 };
+
+/// A table that is only looked at and chosen from; `wideColumn` takes what the others leave.
+PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
+                   const QString &accessibleName, const QList<qreal> &leastWidths, int wideColumn);
 
 } // namespace das

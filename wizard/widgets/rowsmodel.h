@@ -1,6 +1,7 @@
 #pragma once
 
 #include "widgets/fieldhelp.h"
+#include "widgets/statedelegate.h"
 
 #include <QAbstractTableModel>
 #include <QList>
@@ -12,11 +13,16 @@ namespace das {
 /// A column of a RowsModel.
 template <typename Row>
 struct RowColumn {
+    /// May be a member of the row. GCC 12 crashes where such a member begins as `= {}`.
+    using Cell = std::function<QString(const Row &)>;
+
     QString title;
-    std::function<QString(const Row &)> text = {}; ///< of a cell; may be a member of the row
-    QString help = {};                             ///< as setHelp() has it
-    bool isEditable = false;                       ///< then it has a help
-    bool isNumber = false;                         ///< stands at the end of its cell
+    Cell text{};
+    Cell icon{}; ///< of a state before the text: "running"
+    Cell toolTip{};
+    QString help = {};       ///< as setHelp() has it
+    bool isEditable = false; ///< then it has a help
+    bool isNumber = false;   ///< stands at the end of its cell
 };
 
 /// A table of values that are made anew whenever the plan changes. Rows keep their place, so that
@@ -45,8 +51,12 @@ public:
         const RowColumn<Row> &column = m_columns[index.column()];
         if (role == Qt::TextAlignmentRole)
             return alignmentOf(column);
-        const bool isText = role == Qt::DisplayRole || role == Qt::EditRole;
-        return isText && column.text ? column.text(m_rows[index.row()]) : QVariant();
+        const auto read = [&](const auto &of) { return of ? of(m_rows[index.row()]) : QVariant(); };
+        if (role == StateDelegate::IconRole)
+            return read(column.icon);
+        if (role == Qt::ToolTipRole)
+            return read(column.toolTip);
+        return role == Qt::DisplayRole || role == Qt::EditRole ? read(column.text) : QVariant();
     }
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override
     {
@@ -55,6 +65,8 @@ public:
         const RowColumn<Row> &column = m_columns[section];
         if (role == Qt::TextAlignmentRole)
             return alignmentOf(column);
+        if (role == StateDelegate::IconRole)
+            return bool(column.icon);
         return role == Qt::DisplayRole ? column.title : headerHelp(column.help, role);
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override

@@ -9,7 +9,7 @@ class StateDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    /// The name of the icon.
+    /// The name of the icon; in the header, whether the column has icons.
     static constexpr int IconRole = Qt::UserRole;
 
     using QStyledItemDelegate::QStyledItemDelegate;

@@ -20,16 +20,8 @@ struct LogRow {
 /// Nodes in trouble first, the others in the order of the plan.
 QList<LogRow> logRows(const ClusterPlan &plan, const ClusterLogs &logs);
 
-/// The nodes and their logs.
-class LogTableModel : public RowsModel<LogRow> {
-    Q_OBJECT
-
-public:
-    enum Column : int { NodeColumn, StateColumn, JoinedColumn, SaysColumn };
-
-    explicit LogTableModel(QObject *parent = nullptr);
-
-    QVariant data(const QModelIndex &index, int role) const override;
-};
+/// The columns of the table of the nodes and their logs.
+QList<RowColumn<LogRow>> logColumns();
+enum LogColumn : quint8 { LogNodeColumn, LogStateColumn, LogJoinedColumn, LogSaysColumn };
 
 } // namespace das

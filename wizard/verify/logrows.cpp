@@ -1,19 +1,13 @@
-#include "verify/logtablemodel.h"
+#include "verify/logrows.h"
 
 #include "steps/stepstatus.h"
 #include "support/text.h"
-#include "widgets/statedelegate.h"
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-struct State {
-    QString icon;
-    QString word;
-};
 
 IssueCounts countsOf(const NodeVerdict &verdict)
 {
@@ -25,7 +19,7 @@ IssueCounts countsOf(const NodeVerdict &verdict)
     return counts;
 }
 
-State stateWithoutFacts(const LogFollower &log)
+StateText stateWithoutFacts(const LogFollower &log)
 {
     if (log.file().isEmpty())
         return {u"skipped"_s, Text::tr("no log chosen")};
@@ -45,7 +39,7 @@ bool isOnlyApart(const NodeVerdict &verdict)
     });
 }
 
-State stateOf(const LogFacts &facts, const NodeVerdict &verdict, bool isInside)
+StateText stateOf(const LogFacts &facts, const NodeVerdict &verdict, bool isInside)
 {
     const IssueCounts counts = countsOf(verdict);
     const bool isStarting = facts.run.isKnown() && !facts.started.isKnown();
@@ -65,7 +59,7 @@ State stateOf(const LogFacts &facts, const NodeVerdict &verdict, bool isInside)
 }
 
 /// While the logs are read for the first time.
-State stateBefore(qsizetype index, const ClusterPlan &plan, const ClusterLogs &logs)
+StateText stateBefore(qsizetype index, const ClusterPlan &plan, const ClusterLogs &logs)
 {
     if (!logs.isReading())
         return {};
@@ -98,13 +92,13 @@ LogRow logRow(qsizetype index, const ClusterPlan &plan, const ClusterLogs &logs)
     const NodeVerdict *verdict = logs.verdictOf(node.id);
     const LogFacts *facts = logs.factsOf(node.id);
     const bool isInside = insideOf(logs).contains(node.id);
-    State state = verdict == nullptr ? stateBefore(index, plan, logs)
-                  : facts == nullptr ? stateWithoutFacts(*logs.logOf(node.id))
-                                     : stateOf(*facts, *verdict, isInside);
+    StateText state = verdict == nullptr ? stateBefore(index, plan, logs)
+                      : facts == nullptr ? stateWithoutFacts(*logs.logOf(node.id))
+                                         : stateOf(*facts, *verdict, isInside);
     if (logs.isReading() && logs.nodeBeingRead() == node.id)
         state = {u"running"_s, Text::tr("reading")};
     row.icon = state.icon;
-    row.state = state.word;
+    row.state = state.words;
     if (verdict == nullptr)
         return row;
     const bool hasFacts = facts != nullptr;
@@ -131,24 +125,14 @@ QList<LogRow> logRows(const ClusterPlan &plan, const ClusterLogs &logs)
     return rows;
 }
 
-LogTableModel::LogTableModel(QObject *parent)
-    : RowsModel({{.title = tr("Node"), .text = &LogRow::node},
-                 {.title = tr("State"), .text = &LogRow::state},
-                 {.title = tr("Cluster members"),
-                  .text = &LogRow::joined,
-                  .help = tr("The number of other nodes in its cluster, according to all logs.")},
-                 {.title = tr("Latest message"), .text = &LogRow::says}},
-                parent)
+QList<RowColumn<LogRow>> logColumns()
 {
-}
-
-QVariant LogTableModel::data(const QModelIndex &index, int role) const
-{
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid))
-        return {};
-    if (role == StateDelegate::IconRole && index.column() == StateColumn)
-        return rows()[index.row()].icon;
-    return RowsModel::data(index, role);
+    return {{.title = Text::tr("Node"), .text = &LogRow::node},
+            {.title = Text::tr("State"), .text = &LogRow::state, .icon = &LogRow::icon},
+            {.title = Text::tr("Cluster members"),
+             .text = &LogRow::joined,
+             .help = Text::tr("The number of other nodes in its cluster, according to all logs.")},
+            {.title = Text::tr("Latest message"), .text = &LogRow::says}};
 }
 
 } // namespace das
