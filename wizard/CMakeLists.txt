@@ -102,7 +102,6 @@ add_library(das_wizard STATIC
     start/patternpicture.cpp
     start/productchoice.cpp
     start/readclusterpopover.cpp
-    start/recentplanslist.cpp
     start/startpage.cpp
     steps/stepmodel.cpp
     steps/stepnames.cpp

@@ -84,7 +84,7 @@ void TestNodeRanges::refuses()
     QFETCH(QString, part);
     const auto expanded = expandRange(text);
     QVERIFY(!expanded.has_value());
-    QCOMPARE(expanded.error().position, position);
+    QCOMPARE(expanded.error().message.section(u"at character "_s, 1).toInt(), position + 1);
     QVERIFY2(expanded.error().message.contains(part), qPrintable(expanded.error().message));
 }
 

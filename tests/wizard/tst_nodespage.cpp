@@ -16,7 +16,6 @@
 #include <QPushButton>
 #include <QSet>
 #include <QTabBar>
-#include <QTableWidget>
 #include <QTest>
 #include <QToolButton>
 
@@ -304,12 +303,12 @@ void TestNodesPage::range_previews_and_adds()
     m_driver->fill(u"rangeNamesEdit"_s, u"indexer[3-6]"_s);
     m_driver->find<QCheckBox>(u"rangeReceiverCheck"_s)->click(); // of the current node
     m_driver->find<QCheckBox>(u"rangeIndexerCheck"_s)->click();
-    const auto *preview = m_driver->find<QTableWidget>(u"rangePreviewTable"_s);
+    const auto *preview = m_driver->find<QTableView>(u"rangePreviewTable"_s)->model();
     QCOMPARE(preview->rowCount(), 4);
-    QCOMPARE(preview->item(0, 0)->text(), u"indexer3"_s);
-    QCOMPARE(preview->item(0, 2)->text(), u"4001"_s);
-    QCOMPARE(preview->item(0, 4)->text(), u"same host as indexer2"_s);
-    QCOMPARE(preview->item(2, 4)->text(), u"new host"_s);
+    QCOMPARE(preview->index(0, 0).data().toString(), u"indexer3"_s);
+    QCOMPARE(preview->index(0, 2).data().toString(), u"4001"_s);
+    QCOMPARE(preview->index(0, 4).data().toString(), u"same host as indexer2"_s);
+    QCOMPARE(preview->index(2, 4).data().toString(), u"new host"_s);
     QCOMPARE(plan().nodes.size(), 7);
     QCOMPARE(m_driver->find<QPushButton>(u"rangeAddButton"_s)->text(),
              QCoreApplication::translate("das::AddRangePopover", "Add %n nodes", nullptr, 4));

@@ -12,8 +12,8 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QRadioButton>
+#include <QTableView>
 #include <QTest>
-#include <QTreeWidget>
 
 using namespace Qt::StringLiterals;
 
@@ -202,15 +202,15 @@ private slots:
         const QString path = driver.files().path(u"orders.dasplan"_s);
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         QVERIFY_OK(writeFile(path, planToJson(plan), kPublicFile));
-        RecentPlans().add(path);
+        addRecentPlan(path);
         driver.wizard().hide();
         driver.wizard().show();
-        auto *list = driver.find<QTreeWidget>(u"recentPlansList"_s);
-        QCOMPARE(list->topLevelItemCount(), 1);
-        QCOMPARE(list->topLevelItem(0)->text(0), u"orders"_s);
-        QCOMPARE(list->topLevelItem(0)->text(1), u"DAS 3.1.0"_s);
-        QCOMPARE(list->topLevelItem(0)->text(2), u"2"_s);
-        emit list->itemActivated(list->topLevelItem(0), 0);
+        auto *list = driver.find<QTableView>(u"recentPlansList"_s);
+        QCOMPARE(list->model()->rowCount(), 1);
+        QCOMPARE(list->model()->index(0, 0).data().toString(), u"orders"_s);
+        QCOMPARE(list->model()->index(0, 1).data().toString(), u"DAS 3.1.0"_s);
+        QCOMPARE(list->model()->index(0, 2).data().toString(), u"2"_s);
+        emit list->activated(list->model()->index(0, 0));
         QCOMPARE(driver.session().plan(), plan);
         QCOMPARE(driver.session().filePath(), path);
     }
@@ -220,11 +220,10 @@ private slots:
         const test::PrivateSettings settings;
         const QString path = settings.path(u"gone.dasplan"_s);
         QVERIFY_OK(writeFile(path, "{}", kPublicFile));
-        RecentPlans recent;
-        recent.add(path);
-        QCOMPARE(recent.paths(), QStringList{path});
+        addRecentPlan(path);
+        QCOMPARE(recentPlans(), QStringList{path});
         QVERIFY(QFile::remove(path));
-        QCOMPARE(recent.paths(), QStringList());
+        QCOMPARE(recentPlans(), QStringList());
     }
 
     void open_button_asks_for_a_file()
@@ -235,7 +234,7 @@ private slots:
         driver.dialogs().path = path;
         driver.click(u"openPlanButton"_s);
         QCOMPARE(driver.session().plan(), begun(Pattern::Custom, true));
-        QCOMPARE(RecentPlans().paths(), QStringList{path});
+        QCOMPARE(recentPlans(), QStringList{path});
     }
 };
 

@@ -7,7 +7,6 @@
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QStandardItemModel>
-#include <QStyledItemDelegate>
 
 #include <algorithm>
 
@@ -30,18 +29,6 @@ QIcon iconOf(const TopologyRow &row)
     return icon(markIcon(row.mark == Mark::None ? Mark::Passed : row.mark));
 }
 
-/// Rows of the height that all tables have.
-class TopologyRowDelegate : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-
-    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
-    {
-        return {QStyledItemDelegate::sizeHint(option, index).width(),
-                Grid(QApplication::font()).g(5.0 / 3)};
-    }
-};
-
 } // namespace
 
 TopologyTableView::TopologyTableView(QWidget *parent)
@@ -51,7 +38,6 @@ TopologyTableView::TopologyTableView(QWidget *parent)
     m_model->setHorizontalHeaderLabels(
         {tr("Name"), tr("Address"), tr("Ports"), tr("Connects to"), tr("State"), tr("Issue")});
     setModel(m_model);
-    setItemDelegate(new TopologyRowDelegate(this));
     setAccessibleName(tr("Nodes and services of the cluster"));
     setUniformRowHeights(true);
     setAlternatingRowColors(true);
@@ -136,6 +122,7 @@ void TopologyTableView::addRows()
         if (group == nullptr || group->text() != row.group) {
             group = new QStandardItem(row.group);
             group->setFlags(Qt::ItemIsEnabled);
+            group->setSizeHint({0, Grid(this).g(5.0 / 3)}); // and so all rows, as in other tables
             group->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
             m_model->appendRow(group);
         }

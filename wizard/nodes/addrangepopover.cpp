@@ -5,6 +5,7 @@
 #include "nodes/rangeexpansion.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
+#include "widgets/plantable.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/stateicon.h"
 
@@ -12,13 +13,11 @@
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QHash>
-#include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSet>
 #include <QSignalBlocker>
-#include <QTableWidget>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -30,14 +29,27 @@ namespace {
 constexpr qreal kRangeWidth = 84; // x
 constexpr int kPreviewRows = 4;
 
-enum PreviewColumn { NameColumn, AddressColumn, PortColumn, OffsetColumn, RemarkColumn };
+QList<RowColumn<RangeRow>> rangeColumns()
+{
+    QList<RowColumn<RangeRow>> columns;
+    for (const NodeColumn column :
+         {NodeColumn::Id, NodeColumn::Address, NodeColumn::Port, NodeColumn::Offset})
+        columns.append(
+            {.title = columnTitle(column),
+             .text = [column](const RangeRow &row) { return cellText(row.first, column); },
+             .isNumber = isNumber(column)});
+    columns.append({AddRangePopover::tr("Note"),
+                    [](const RangeRow &row) { return row.second.words; },
+                    [](const RangeRow &row) { return row.second.icon; }});
+    return columns;
+}
 
 } // namespace
 
 AddRangePopover::AddRangePopover(PlanSession &session, QWidget *host)
     : Popover(host),
       m_session(session),
-      m_preview(buildPreview())
+      m_preview(new RowsModel<RangeRow>(rangeColumns(), this))
 {
     setObjectName(u"addRangePopover"_s);
     const Grid grid(this);
@@ -54,7 +66,7 @@ AddRangePopover::AddRangePopover(PlanSession &session, QWidget *host)
     setHelp(*m_hostNames, columnHelp(NodeColumn::HostName));
     addRoles(form);
     layout->addLayout(form);
-    layout->addWidget(m_preview);
+    layout->addWidget(buildPreview());
     layout->addLayout(buildFooter());
     refresh();
 }
@@ -110,43 +122,14 @@ void AddRangePopover::addRoles(QGridLayout *form)
     form->addLayout(boxes, row, 1);
 }
 
-QTableWidget *AddRangePopover::buildPreview()
+QWidget *AddRangePopover::buildPreview()
 {
-    const Grid grid(this);
-    auto *table = new QTableWidget(0, RemarkColumn + 1);
-    table->setObjectName(u"rangePreviewTable"_s);
-    table->setAccessibleName(tr("New nodes"));
-    table->setHorizontalHeaderLabels({columnTitle(NodeColumn::Id), columnTitle(NodeColumn::Address),
-                                      columnTitle(NodeColumn::Port),
-                                      columnTitle(NodeColumn::Offset), tr("Note")});
-    table->setShowGrid(false);
-    table->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    constexpr int kRemarkColumn = 4;
+    PlanTable *table =
+        newList(m_preview, u"rangePreviewTable"_s, tr("New nodes"), {14, 18}, kRemarkColumn);
     table->setSelectionMode(QAbstractItemView::NoSelection);
     table->setFocusPolicy(Qt::NoFocus);
-    table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    table->setWordWrap(false);
-    table->verticalHeader()->hide();
-    table->verticalHeader()->setMinimumSectionSize(grid.g(5.0 / 3));
-    table->verticalHeader()->setDefaultSectionSize(grid.g(5.0 / 3));
-    QHeaderView *header = table->horizontalHeader();
-    header->setHighlightSections(false);
-    header->setFixedHeight(grid.g(5.0 / 3));
-    header->setStretchLastSection(true);
-    for (int column = 0; column <= RemarkColumn; ++column) {
-        const bool isRight = column == PortColumn || column == OffsetColumn;
-        table->horizontalHeaderItem(column)->setTextAlignment(
-            (isRight ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    }
-    const QFontMetrics metrics(table->font());
-    const int air = grid.g(2.0 / 3) + 4;
-    header->resizeSection(NameColumn, metrics.horizontalAdvance(u"dashboard10"_s) + air);
-    header->resizeSection(AddressColumn, metrics.horizontalAdvance(u"192.168.100.200"_s) + air);
-    header->resizeSection(PortColumn,
-                          metrics.horizontalAdvance(columnTitle(NodeColumn::Port)) + air);
-    header->resizeSection(OffsetColumn,
-                          metrics.horizontalAdvance(columnTitle(NodeColumn::Offset)) + air);
-    // The same height with any number of nodes: nothing jumps while one types.
-    table->setFixedHeight((kPreviewRows + 1) * grid.g(5.0 / 3) + 2 * table->frameWidth());
+    table->setHeightByRows(kPreviewRows, kPreviewRows); // nothing jumps while one types
     return table;
 }
 
@@ -192,12 +175,9 @@ void AddRangePopover::refresh()
 
 QString AddRangePopover::readField(QLineEdit &field, QStringList &values)
 {
-    const tl::expected<QStringList, RangeError> expanded = expandRange(field.text());
+    const Result<QStringList> expanded = expandRange(field.text());
     values = expanded.value_or(QStringList());
-    const QString problem = expanded ? QString()
-                                     : tr("%1, at character %2")
-                                           .arg(expanded.error().message)
-                                           .arg(expanded.error().position + 1);
+    const QString problem = expanded ? QString() : expanded.error().message;
     QAction *error = field.actions().constFirst();
     error->setVisible(!problem.isEmpty());
     error->setText(problem); // its name, and its tool tip
@@ -232,40 +212,17 @@ void AddRangePopover::showNodes()
             machines.insert(node.ip, node.id);
     };
     std::ranges::for_each(m_session.plan().nodes, note);
-    m_preview->setUpdatesEnabled(false);
-    m_preview->setRowCount(static_cast<int>(m_nodes.size()));
-    for (int row = 0; row < m_nodes.size(); ++row) {
-        const NodePlan &node = m_nodes[row];
-        showNode(row, machines.value(node.ip), !ids.contains(node.id.toLower()));
+    QList<RangeRow> rows;
+    for (const NodePlan &node : std::as_const(m_nodes)) {
+        StateText remark{{}, node.ip.isEmpty() ? tr("no address") : tr("new host")};
+        if (ids.contains(node.id.toLower()))
+            remark = {u"warning"_s, tr("%1 already exists").arg(node.id)};
+        else if (machines.contains(node.ip))
+            remark = {u"hint"_s, tr("same host as %1").arg(machines[node.ip])};
+        rows.append({node, remark});
         note(node);
     }
-    m_preview->setUpdatesEnabled(true);
-}
-
-void AddRangePopover::showNode(int row, const QString &machine, bool isNewId)
-{
-    const NodePlan &node = m_nodes[row];
-    const auto put = [this, row](int column, const QString &text, Qt::Alignment side) {
-        QTableWidgetItem *item = m_preview->item(row, column);
-        if (item == nullptr) {
-            item = new QTableWidgetItem;
-            item->setTextAlignment(side | Qt::AlignVCenter);
-            m_preview->setItem(row, column, item);
-        }
-        item->setText(text);
-        return item;
-    };
-    put(NameColumn, node.id, Qt::AlignLeft);
-    put(AddressColumn, node.ip, Qt::AlignLeft);
-    put(PortColumn, QString::number(node.port), Qt::AlignRight);
-    put(OffsetColumn, QString::number(node.portOffset), Qt::AlignRight);
-    QString remark = node.ip.isEmpty()   ? tr("no address")
-                     : machine.isEmpty() ? tr("new host")
-                                         : tr("same host as %1").arg(machine);
-    if (!isNewId)
-        remark = tr("%1 already exists").arg(node.id);
-    const QString picture = !isNewId ? u"warning"_s : machine.isEmpty() ? QString() : u"hint"_s;
-    put(RemarkColumn, remark, Qt::AlignLeft)->setIcon(picture.isEmpty() ? QIcon() : icon(picture));
+    m_preview->setRows(rows);
 }
 
 void AddRangePopover::say(const QString &problem)

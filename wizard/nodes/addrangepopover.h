@@ -2,7 +2,9 @@
 
 #include "nodes/nodeedits.h"
 #include "session/plansession.h"
+#include "steps/stepstatus.h"
 #include "widgets/popover.h"
+#include "widgets/rowsmodel.h"
 
 #include <QList>
 
@@ -11,11 +13,13 @@ class QGridLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
-class QTableWidget;
 
 namespace das {
 
 class StateIcon;
+
+/// A node that a range stands for, and what there is to say of it.
+using RangeRow = std::pair<NodePlan, StateText>;
 
 /// "Add nodes by range": patterns of addresses, names and host names, with the nodes that they
 /// stand for before they are added.
@@ -38,14 +42,13 @@ private:
     QLineEdit *addField(QGridLayout *form, const QString &label, const QString &name,
                         const QString &example) const;
     void addRoles(QGridLayout *form);
-    QTableWidget *buildPreview();
+    QWidget *buildPreview();
     QLayout *buildFooter();
     void refresh();
     /// Returns what is wrong with the text of the field; empty: nothing.
     static QString readField(QLineEdit &field, QStringList &values);
     static QString mismatch(const RangeRequest &request);
     void showNodes();
-    void showNode(int row, const QString &machine, bool isNewId);
     void say(const QString &problem);
 
     PlanSession &m_session;
@@ -53,7 +56,7 @@ private:
     QLineEdit *m_names = nullptr;
     QLineEdit *m_hostNames = nullptr;
     QList<QCheckBox *> m_roles; ///< in the order of allRoles()
-    QTableWidget *m_preview;
+    RowsModel<RangeRow> *m_preview;
     StateIcon *m_stateIcon = nullptr;
     QLabel *m_state = nullptr;
     QPushButton *m_add = nullptr;

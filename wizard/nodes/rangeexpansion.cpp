@@ -11,12 +11,12 @@ namespace das {
 
 namespace {
 
-tl::unexpected<RangeError> failure(const QString &message, qsizetype position)
+tl::unexpected<Error> failure(const QString &message, qsizetype position)
 {
-    return tl::unexpected(RangeError{message, position});
+    return fail(Text::tr("%1, at character %2").arg(message, QString::number(position + 1)));
 }
 
-tl::unexpected<RangeError> tooMany(qsizetype position)
+tl::unexpected<Error> tooMany(qsizetype position)
 {
     return failure(Text::tr("The range has more than %1 nodes").arg(kRangeLimit), position);
 }
@@ -28,7 +28,7 @@ bool isDigits(QStringView part)
 }
 
 /// One number or range between the commas of a bracket.
-tl::expected<QStringList, RangeError> expandItem(QStringView item, qsizetype position)
+Result<QStringList> expandItem(QStringView item, qsizetype position)
 {
     const qsizetype hyphen = item.indexOf(u'-');
     const QStringView first = hyphen < 0 ? item : item.first(hyphen);
@@ -57,12 +57,12 @@ tl::expected<QStringList, RangeError> expandItem(QStringView item, qsizetype pos
     return values;
 }
 
-tl::expected<QStringList, RangeError> expandBracket(QStringView inside, qsizetype position)
+Result<QStringList> expandBracket(QStringView inside, qsizetype position)
 {
     QStringList values;
     for (const QStringView item : inside.split(u',')) {
         const qsizetype at = position + (item.data() - inside.data());
-        const tl::expected<QStringList, RangeError> expanded = expandItem(item.trimmed(), at);
+        const Result<QStringList> expanded = expandItem(item.trimmed(), at);
         if (!expanded)
             return expanded;
         values += *expanded;
@@ -71,7 +71,7 @@ tl::expected<QStringList, RangeError> expandBracket(QStringView inside, qsizetyp
 }
 
 /// One pattern, which begins at `position` of the whole text.
-tl::expected<QStringList, RangeError> expandPattern(QStringView pattern, qsizetype position)
+Result<QStringList> expandPattern(QStringView pattern, qsizetype position)
 {
     QStringList values{QString()};
     const auto append = [&values](const QStringList &endings) {
@@ -93,7 +93,7 @@ tl::expected<QStringList, RangeError> expandPattern(QStringView pattern, qsizety
         const qsizetype close = pattern.indexOf(u']', open);
         if (close < 0)
             return failure(Text::tr("The bracket \"]\" is missing"), position + open);
-        const tl::expected<QStringList, RangeError> endings =
+        const Result<QStringList> endings =
             expandBracket(pattern.sliced(open + 1, close - open - 1), position + open + 1);
         if (!endings)
             return endings;
@@ -112,7 +112,7 @@ bool isSeparator(QChar c)
 
 } // namespace
 
-tl::expected<QStringList, RangeError> expandRange(const QString &text)
+Result<QStringList> expandRange(const QString &text)
 {
     QStringList values;
     qsizetype begin = 0;
@@ -126,7 +126,7 @@ tl::expected<QStringList, RangeError> expandRange(const QString &text)
         if (!isEnd && (isInside || !isSeparator(text[i])))
             continue;
         if (i > begin) {
-            const tl::expected<QStringList, RangeError> expanded =
+            const Result<QStringList> expanded =
                 expandPattern(QStringView(text).sliced(begin, i - begin), begin);
             if (!expanded)
                 return expanded;

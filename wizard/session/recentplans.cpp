@@ -34,20 +34,19 @@ QString dayText(const QDateTime &when, const QDateTime &now)
 
 } // namespace
 
-QStringList RecentPlans::paths() const
+QStringList recentPlans()
 {
     QStringList paths = QSettings().value(kRecentKey).toStringList();
     paths.removeIf([](const QString &path) { return !QFileInfo(path).isFile(); });
     return paths;
 }
 
-void RecentPlans::add(const QString &path)
+void addRecentPlan(const QString &path)
 {
     QStringList paths = QSettings().value(kRecentKey).toStringList();
     paths.removeAll(path);
     paths.prepend(path);
     QSettings().setValue(kRecentKey, paths.mid(0, kMaxCount));
-    emit changed();
 }
 
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
@@ -57,10 +56,11 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
         bytes ? planFromJson(*bytes, path) : tl::unexpected(bytes.error());
     const QString saved = dayText(QFileInfo(path).lastModified(), now);
     if (!plan)
-        return {Text::tr("cannot be read"), {}, saved};
+        return {path, Text::tr("cannot be read"), {}, saved};
     const ProductProfile *profile = profileById(plan->product);
     const QString product = profile != nullptr ? profile->title : plan->product;
-    return {QString(product).remove(u"WSO2 "_s), QLocale().toString(plan->nodes.size()), saved};
+    return {path, QString(product).remove(u"WSO2 "_s), QLocale().toString(plan->nodes.size()),
+            saved};
 }
 
 QStringList doneSteps(const QString &path)

@@ -3,32 +3,23 @@
 #include "plan/clusterplan.h"
 
 #include <QDateTime>
-#include <QObject>
 #include <QString>
 #include <QStringList>
 
 namespace das {
 
-/// The plan files that were opened or saved last, newest first; remembered in QSettings.
-class RecentPlans : public QObject {
-    Q_OBJECT
-
-public:
-    using QObject::QObject;
-
-    /// Only files that are still there.
-    QStringList paths() const;
-    void add(const QString &path);
-
-signals:
-    void changed();
-};
+/// The plan files that were opened or saved last and are still there, newest first.
+QStringList recentPlans();
+void addRecentPlan(const QString &path);
 
 /// What a list says of a plan file.
 struct RecentPlan {
+    QString path;
     QString product; ///< "DAS 3.0.0", or that the file cannot be read
     QString nodes;
     QString saved; ///< "today 14:02"
+
+    bool operator==(const RecentPlan &) const = default;
 };
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 

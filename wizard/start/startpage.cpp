@@ -8,12 +8,13 @@
 #include "start/patternpicture.h"
 #include "start/productchoice.h"
 #include "start/readclusterpopover.h"
-#include "start/recentplanslist.h"
 #include "widgets/choicecard.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"
 #include "widgets/issuestrip.h"
 #include "widgets/panel.h"
+#include "widgets/plantable.h"
+#include "widgets/rowsmodel.h"
 #include "widgets/secondarylabel.h"
 #include "widgets/wrappingrow.h"
 
@@ -44,8 +45,7 @@ QString draggedZip(const QMimeData &data)
 
 StartPage::StartPage(PlanSession &session)
     : PlanPage(session, u"start"_s,
-               tr("Choose a product and a deployment pattern, or open an existing plan.")),
-      m_recent(new RecentPlans(this))
+               tr("Choose a product and a deployment pattern, or open an existing plan."))
 {
     const Grid grid(this);
     body()->addSpacing(grid.g(4.3)); // until addRest()
@@ -325,18 +325,32 @@ void StartPage::fix(const Issue &issue)
 
 void StartPage::loadRecentPlans()
 {
-    constexpr qsizetype kMaxCount = 4; // more do not fit beside the cards
-    const QStringList paths = m_recent->paths().mid(0, kMaxCount);
-    if (m_recentList == nullptr && !paths.isEmpty()) {
-        m_recentList = new RecentPlansList;
-        m_recentList->setAccessibleName(tr("Recent plans"));
-        connect(m_recentList, &RecentPlansList::chosen, this, &StartPage::openPlanRequested);
+    constexpr int kMaxCount = 4; // more do not fit beside the cards
+    QList<RecentPlan> plans;
+    for (const QString &path : recentPlans().mid(0, kMaxCount))
+        plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
+    if (m_recentList == nullptr) {
+        if (plans.isEmpty())
+            return;
+        const auto nameOf = [](const RecentPlan &plan) {
+            return QFileInfo(plan.path).completeBaseName();
+        };
+        m_recent = new RowsModel<RecentPlan>(
+            {{.title = tr("Recent plan"), .text = nameOf, .toolTip = &RecentPlan::path},
+             {tr("Product"), &RecentPlan::product},
+             {tr("Nodes"), &RecentPlan::nodes},
+             {tr("Saved"), &RecentPlan::saved}},
+            this);
+        m_recentList = newList(m_recent, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
+        m_recentList->setSelectionMode(QAbstractItemView::SingleSelection);
+        connect(m_recentList, &PlanTable::activated, this, [this](const QModelIndex &index) {
+            emit openPlanRequested(QString(m_recent->rows()[index.row()].path));
+        });
         body()->insertWidget(body()->count() - 1, m_recentList); // the last one is the stretch
     }
-    if (m_recentList != nullptr) {
-        m_recentList->setVisible(!paths.isEmpty());
-        m_recentList->setPaths(paths);
-    }
+    m_recent->setRows(plans);
+    m_recentList->setHeightByRows(1, kMaxCount);
+    m_recentList->setVisible(!plans.isEmpty());
 }
 
 } // namespace das

@@ -17,8 +17,10 @@ class PackChoice;
 class ProductChoice;
 class ReadClusterPopover;
 class ImportIssues;
-class RecentPlans;
-class RecentPlansList;
+class PlanTable;
+struct RecentPlan;
+template <typename Row>
+class RowsModel;
 class SecondaryLabel;
 
 /// Where a plan begins: with a product and how its nodes share the work, with the homes of a
@@ -65,8 +67,8 @@ private:
     QWidget *m_reading = nullptr;             ///< what the plan was read from
     SecondaryLabel *m_readingText = nullptr;
     QPushButton *m_issuesButton = nullptr;
-    RecentPlans *m_recent;
-    RecentPlansList *m_recentList = nullptr; ///< made when there is something to show
+    RowsModel<RecentPlan> *m_recent = nullptr;
+    PlanTable *m_recentList = nullptr; ///< made when there is something to show
 };
 
 } // namespace das

@@ -127,7 +127,7 @@ void PlanFiles::saveThen(const std::function<void()> &then, bool askForFile)
 /// The next new plan is likely to be for the same product.
 void PlanFiles::noteFile()
 {
-    RecentPlans().add(m_session.filePath());
+    addRecentPlan(m_session.filePath());
     rememberProduct(m_session.plan().product);
 }
 

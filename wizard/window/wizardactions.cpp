@@ -150,7 +150,7 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
                      [languageMenu, &wizard] { languageMenu->setEnabled(!wizard.isHeld()); });
     QObject::connect(menu, &QMenu::aboutToShow, recentMenu, [recentMenu, &wizard, &files] {
         recentMenu->clear();
-        const QStringList paths = RecentPlans().paths();
+        const QStringList paths = recentPlans();
         recentMenu->setEnabled(!paths.isEmpty());
         for (const QString &path : paths) {
             QAction *action = recentMenu->addAction(QFileInfo(path).completeBaseName(), &wizard,
