@@ -38,14 +38,12 @@ add_library(das_wizard STATIC
     deploy/rolloutmodel.cpp
     deploy/rollouttarget.cpp
     deploymentsync/deploymentsyncpage.cpp
-    diagram/boxitem.cpp
     diagram/diagramexport.cpp
     diagram/diagrampainter.cpp
     diagram/diagramprint.cpp
     diagram/diagramscene.cpp
     diagram/diagramtoolbar.cpp
     diagram/diagramview.cpp
-    diagram/reportexport.cpp
     diagram/selectionpanel.cpp
     diagram/topologypage.cpp
     diagram/topologytableview.cpp

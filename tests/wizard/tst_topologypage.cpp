@@ -14,7 +14,6 @@
 #include <QApplication>
 #include <QDialog>
 #include <QElapsedTimer>
-#include <QGraphicsItem>
 #include <QImage>
 #include <QMenu>
 #include <QMouseEvent>
@@ -155,7 +154,6 @@ private slots:
         for (const QString &box : {u"node:receiver1"_s, u"node:indexer2"_s})
             QTest::mouseClick(page.view->viewport(), Qt::LeftButton, Qt::ControlModifier,
                               page.middleOf(box));
-        QCOMPARE(page.boxes().selectedItems().size(), 1);
         QCOMPARE(page.boxes().selectedBox(), u"node:indexer2"_s);
     }
 
@@ -374,10 +372,8 @@ private slots:
         QFETCH(int, count);
         Page page(planOf(count));
         QStringList drawn;
-        const auto items = page.boxes().items();
-        for (const QGraphicsItem *item : items)
-            if (item->flags().testFlag(QGraphicsItem::ItemIsSelectable))
-                drawn.append(item->toolTip().section(u'\n', 0, 0));
+        for (const DiagramBox &box : page.boxes().boxes())
+            drawn.append(box.toolTip.section(u'\n', 0, 0));
         QStringList rows;
         const QAbstractItemModel *model = page.table->model();
         for (int i = 0; i < model->rowCount(); ++i) {

@@ -1,6 +1,9 @@
 #include "diagram/diagramscene.h"
 
-#include "diagram/boxitem.h"
+#include <QApplication>
+#include <QGraphicsSceneEvent>
+#include <QPainter>
+#include <QToolTip>
 
 #include <cmath>
 #include <limits>
@@ -11,6 +14,7 @@ namespace {
 
 constexpr qreal kAcrossCost = 3; ///< a box in the same row is nearer than one a row away
 constexpr qreal kTolerance = 0.5;
+constexpr qreal kSelectedEdge = 2.4;
 
 bool isSelectable(const DiagramBox &box)
 {
@@ -34,54 +38,13 @@ qreal gapBetween(const QRectF &from, const QRectF &to, Qt::Key arrow)
 
 } // namespace
 
-DiagramScene::DiagramScene(QObject *parent) : QGraphicsScene(parent)
-{
-    connect(this, &QGraphicsScene::selectionChanged, this, &DiagramScene::noteSelection);
-}
-
-DiagramScene::~DiagramScene()
-{
-    // The base class takes the items away, the selected one too, when this part is gone already.
-    disconnect(this, nullptr, this, nullptr);
-}
-
 void DiagramScene::setDiagram(const TopologyDiagram &diagram)
 {
-    QHash<QString, QList<DiagramText>> texts;
-    QHash<QString, QList<DiagramIcon>> icons;
-    QSet<QString> ids;
-    TopologyDiagram rest;
-    rest.lines = diagram.lines;
-    for (const DiagramBox &box : diagram.boxes) {
-        if (isSelectable(box))
-            ids.insert(box.id);
-        else
-            rest.boxes.append(box);
-    }
-    for (const DiagramText &text : diagram.texts)
-        (ids.contains(text.boxId) ? texts[text.boxId] : rest.texts).append(text);
-    for (const DiagramIcon &icon : diagram.icons)
-        (ids.contains(icon.boxId) ? icons[icon.boxId] : rest.icons).append(icon);
-
-    {
-        const QSignalBlocker blocker(this); // the selection is looked at when all is in place
-        for (const QString &id : std::as_const(m_order)) {
-            if (!ids.contains(id))
-                delete m_boxes.take(id);
-        }
-    }
-    m_order.clear();
-    m_backdrop = rest;
+    m_diagram = diagram;
+    m_boxes = diagram.boxes;
+    m_boxes.removeIf(std::not_fn(isSelectable));
+    selectBox(m_selected);
     update();
-    for (const DiagramBox &box : diagram.boxes) {
-        if (!isSelectable(box))
-            continue;
-        if (!m_boxes.contains(box.id))
-            addItem(*m_boxes.insert(box.id, new BoxItem(*this)));
-        m_boxes.value(box.id)->setContent(box, texts.value(box.id), icons.value(box.id));
-        m_order.append(box.id);
-    }
-    noteSelection();
 }
 
 void DiagramScene::setLook(const DiagramLook &look)
@@ -92,67 +55,90 @@ void DiagramScene::setLook(const DiagramLook &look)
 
 void DiagramScene::selectBox(const QString &id)
 {
-    if (id == m_selected)
+    const QString known = boxNamed(id).id;
+    if (std::exchange(m_selected, known) == known)
         return;
-    {
-        const QSignalBlocker blocker(this); // one change, not two
-        clearSelection();
-        if (BoxItem *item = m_boxes.value(id))
-            item->setSelected(true);
-    }
-    noteSelection();
     update();
+    emit selectedBoxChanged(known);
 }
 
 void DiagramScene::selectNeighbour(Qt::Key arrow)
 {
     if (m_selected.isEmpty())
-        return selectBox(m_order.value(0));
+        return selectBox(m_boxes.value(0).id);
     const bool isSideways = arrow == Qt::Key_Left || arrow == Qt::Key_Right;
     const QRectF from = boxRect(m_selected);
     QString nearest = m_selected;
     qreal least = std::numeric_limits<qreal>::max();
-    for (const QString &id : std::as_const(m_order)) {
-        const QRectF to = boxRect(id);
+    for (const DiagramBox &box : std::as_const(m_boxes)) {
+        const QRectF to = box.rect;
         const qreal gap = gapBetween(from, to, arrow);
         const QPointF way = to.center() - from.center();
         const qreal cost = gap + kAcrossCost * std::abs(isSideways ? way.y() : way.x());
         if (gap > -kTolerance && cost < least) {
             least = cost;
-            nearest = id;
+            nearest = box.id;
         }
     }
     selectBox(nearest);
 }
 
-QRectF DiagramScene::boxRect(const QString &id) const
-{
-    const BoxItem *item = m_boxes.value(id);
-    return item == nullptr ? QRectF() : item->box().rect;
-}
-
-QString DiagramScene::boxToolTip(const QString &id) const
-{
-    const BoxItem *item = m_boxes.value(id);
-    return item == nullptr ? QString() : item->box().toolTip;
-}
-
 void DiagramScene::drawBackground(QPainter *painter, const QRectF & /*rect*/)
 {
-    DiagramPainter(*painter, m_look).diagram(m_backdrop);
+    DiagramPainter draw(*painter, m_look);
+    draw.diagram(m_diagram);
+    if (m_selected.isEmpty())
+        return;
+    const DiagramBox box = boxNamed(m_selected);
+    painter->setPen(QPen(m_look.highlight, kSelectedEdge));
+    painter->setBrush(Qt::NoBrush);
+    painter->drawRoundedRect(box.rect, box.radius, box.radius);
+    for (const DiagramIcon &icon : std::as_const(m_diagram.icons)) {
+        if (icon.boxId == m_selected) // its badge stands on the edge
+            draw.icon(icon);
+    }
 }
 
-void DiagramScene::noteSelection()
+/// Beside the boxes the view may move the drawing.
+void DiagramScene::mousePressEvent(QGraphicsSceneMouseEvent *event)
 {
-    QString now;
-    for (const QString &id : std::as_const(m_order)) {
-        if (m_boxes.value(id)->isSelected())
-            now = id;
-    }
-    if (now == m_selected)
-        return;
-    m_selected = now;
-    emit selectedBoxChanged(now);
+    const QString id = boxAt(event->scenePos()).id;
+    event->setAccepted(event->button() == Qt::LeftButton && !id.isEmpty());
+    if (event->isAccepted())
+        selectBox(id);
+}
+
+void DiagramScene::mouseReleaseEvent(QGraphicsSceneMouseEvent *event)
+{
+    const QPoint moved = event->screenPos() - event->buttonDownScreenPos(Qt::LeftButton);
+    if (event->button() == Qt::LeftButton &&
+        moved.manhattanLength() < QApplication::startDragDistance() &&
+        boxAt(event->scenePos()).id.isEmpty())
+        selectBox({});
+}
+
+void DiagramScene::mouseDoubleClickEvent(QGraphicsSceneMouseEvent *event)
+{
+    mousePressEvent(event);
+    if (event->isAccepted())
+        emit boxActivated(QString(m_selected));
+}
+
+void DiagramScene::helpEvent(QGraphicsSceneHelpEvent *event)
+{
+    QToolTip::showText(event->screenPos(), boxAt(event->scenePos()).toolTip, event->widget());
+}
+
+DiagramBox DiagramScene::boxAt(const QPointF &place) const
+{
+    const auto box = std::ranges::find_if(
+        m_boxes, [&place](const DiagramBox &each) { return each.rect.contains(place); });
+    return m_boxes.value(box - m_boxes.begin());
+}
+
+DiagramBox DiagramScene::boxNamed(const QString &id) const
+{
+    return m_boxes.value(std::ranges::find(m_boxes, id, &DiagramBox::id) - m_boxes.begin());
 }
 
 } // namespace das

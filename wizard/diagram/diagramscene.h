@@ -3,20 +3,15 @@
 #include "diagram/diagrampainter.h"
 
 #include <QGraphicsScene>
-#include <QHash>
 
 namespace das {
-
-class BoxItem;
 
 /// Shows the primitives of a drawing; nodes and services can be selected, one at a time.
 class DiagramScene : public QGraphicsScene {
     Q_OBJECT
 
 public:
-    explicit DiagramScene(QObject *parent = nullptr);
-    ~DiagramScene() override;
-    Q_DISABLE_COPY_MOVE(DiagramScene)
+    using QGraphicsScene::QGraphicsScene;
 
     /// A box of the same id stays selected.
     void setDiagram(const TopologyDiagram &diagram);
@@ -28,8 +23,9 @@ public:
     void selectBox(const QString &id);
     /// Selects the nearest box in the direction of an arrow key; the first box if none is selected.
     void selectNeighbour(Qt::Key arrow);
-    QRectF boxRect(const QString &id) const;
-    QString boxToolTip(const QString &id) const;
+    const QList<DiagramBox> &boxes() const { return m_boxes; }
+    QRectF boxRect(const QString &id) const { return boxNamed(id).rect; }
+    QString boxToolTip(const QString &id) const { return boxNamed(id).toolTip; }
 
 signals:
     void selectedBoxChanged(const QString &id);
@@ -37,14 +33,19 @@ signals:
 
 protected:
     void drawBackground(QPainter *painter, const QRectF &rect) override;
+    void mousePressEvent(QGraphicsSceneMouseEvent *event) override;
+    void mouseReleaseEvent(QGraphicsSceneMouseEvent *event) override;
+    void mouseDoubleClickEvent(QGraphicsSceneMouseEvent *event) override;
+    void helpEvent(QGraphicsSceneHelpEvent *event) override;
 
 private:
-    void noteSelection();
+    /// The node or service there; an empty one where there is none.
+    DiagramBox boxAt(const QPointF &place) const;
+    DiagramBox boxNamed(const QString &id) const;
 
     DiagramLook m_look;
-    TopologyDiagram m_backdrop; ///< what is not selectable: frame, lanes, links and their texts
-    QHash<QString, BoxItem *> m_boxes;
-    QStringList m_order; ///< of the drawing
+    TopologyDiagram m_diagram;
+    QList<DiagramBox> m_boxes; ///< those that can be selected
     QString m_selected;
 };
 

@@ -31,6 +31,7 @@ DiagramView::DiagramView(QWidget *parent) : QGraphicsView(parent), m_scene(new D
 {
     setScene(m_scene);
     setViewportUpdateMode(FullViewportUpdate);
+    viewport()->setMouseTracking(true); // the wheel zooms where the pointer was seen last
     setAccessibleName(tr("Drawing of the cluster"));
     connect(m_scene, &DiagramScene::selectedBoxChanged, this, &DiagramView::describe);
     applyLook();
