@@ -14,7 +14,7 @@ struct Shade {
     Rgb in(bool isDarkPalette) const { return isDarkPalette ? dark : light; }
 };
 
-// Semantic and role colours, each for light and dark desktops.
+// Severity and role colours, each for light and dark desktops.
 constexpr Shade kPassed{0x1a6b3c, 0x6fcf97};
 constexpr Shade kWarning{0x8a5300, 0xf2b84b};
 constexpr Shade kError{0xb3261e, 0xff9a91};

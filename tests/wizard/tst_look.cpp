@@ -86,11 +86,11 @@ private slots:
         const QColor base = palette.color(QPalette::Base);
         QCOMPARE_GE(contrast(secondaryText(palette), window), 4.5);
         QCOMPARE_GE(contrast(secondaryText(palette, QPalette::Base), base), 4.5);
-        for (const Semantic semantic :
-             {Semantic::Passed, Semantic::Warning, Semantic::Error, Semantic::Hint}) {
-            const QColor colour = semanticColour(semantic, palette);
+        QCOMPARE_GE(contrast(passedColour(palette), window), 4.5);
+        for (const Severity severity : {Severity::Warning, Severity::Error, Severity::Hint}) {
+            const QColor colour = severityColour(severity, palette);
             QCOMPARE_GE(contrast(colour, window), 4.5);
-            QCOMPARE_GE(contrast(colour, semanticTint(semantic, palette)), 4.5);
+            QCOMPARE_GE(contrast(colour, severityTint(severity, palette)), 4.5);
         }
         for (const Role role : allRoles())
             QCOMPARE_GE(contrast(roleColour(role, palette), base), 4.5);

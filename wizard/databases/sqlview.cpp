@@ -8,7 +8,6 @@
 
 #include <QClipboard>
 #include <QEvent>
-#include <QFontDatabase>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
@@ -79,7 +78,7 @@ void SqlView::copy()
 
 void SqlView::applyFont()
 {
-    m_text->setFont(scaled(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95));
+    m_text->setFont(fixedFont());
 }
 
 } // namespace das

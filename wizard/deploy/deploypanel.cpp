@@ -26,11 +26,12 @@ QLabel *newHeadline(const QString &objectName)
 } // namespace
 
 DeployPanel::DeployPanel(QWidget *parent)
-    : Panel(parent, Surface::Choice, Size::Large),
+    : Panel(parent, Surface::Choice),
       m_stack(new QStackedWidget)
 {
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins({});
+    const Grid grid(this); // more air than other panels have
+    layout->setContentsMargins(grid.g(1.0 / 3), grid.g(1.0 / 4), grid.g(1.0 / 3), grid.g(1.0 / 4));
     m_stack->addWidget(messagePart());
     m_stack->addWidget(progressPart());
     layout->addWidget(m_stack);

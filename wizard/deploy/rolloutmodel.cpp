@@ -93,7 +93,7 @@ QVariant RolloutModel::data(const QModelIndex &index, int role) const
     if (role == Qt::AccessibleTextRole && icon.isValid())
         return wordOf(icon.toString());
     if (role == Qt::BackgroundRole && rows()[index.row()].hasFailed)
-        return semanticTint(Semantic::Error, QApplication::palette());
+        return severityTint(Severity::Error, QApplication::palette());
     return RowsModel::data(index, role);
 }
 

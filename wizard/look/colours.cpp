@@ -56,37 +56,27 @@ QColor boxEdge(const QPalette &palette)
                palette.color(QPalette::Active, QPalette::Text), 0.52);
 }
 
-Semantic semanticOf(Severity severity)
+QColor passedColour(const QPalette &palette)
 {
-    switch (severity) {
-    case Severity::Hint:
-        return Semantic::Hint;
-    case Severity::Warning:
-        return Semantic::Warning;
-    case Severity::Error:
-        break;
-    }
-    return Semantic::Error;
+    return lightOrDark(palette, 0x1a6b3c, 0x6fcf97);
 }
 
-QColor semanticColour(Semantic semantic, const QPalette &palette)
+QColor severityColour(Severity severity, const QPalette &palette)
 {
-    switch (semantic) {
-    case Semantic::Passed:
-        return lightOrDark(palette, 0x1a6b3c, 0x6fcf97);
-    case Semantic::Warning:
+    switch (severity) {
+    case Severity::Warning:
         return lightOrDark(palette, 0x8a5300, 0xf2b84b);
-    case Semantic::Error:
+    case Severity::Error:
         return lightOrDark(palette, 0xb3261e, 0xff9a91);
-    case Semantic::Hint:
+    case Severity::Hint:
         break;
     }
     return lightOrDark(palette, 0x1f5fa8, 0x7fb5f5);
 }
 
-QColor semanticTint(Semantic semantic, const QPalette &palette)
+QColor severityTint(Severity severity, const QPalette &palette)
 {
-    return mix(palette.color(QPalette::Active, QPalette::Base), semanticColour(semantic, palette),
+    return mix(palette.color(QPalette::Active, QPalette::Base), severityColour(severity, palette),
                isDark(palette) ? 0.14 : 0.09);
 }
 

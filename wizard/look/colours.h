@@ -25,12 +25,11 @@ QColor hoverTint(const QPalette &palette);
 /// Edge of a check box that a delegate paints.
 QColor boxEdge(const QPalette &palette);
 
-/// Colour that comes with a meaning; always beside an icon shape or a word.
-enum class Semantic : quint8 { Passed, Warning, Error, Hint };
-Semantic semanticOf(Severity severity);
-QColor semanticColour(Semantic semantic, const QPalette &palette);
+/// Colours that come with a meaning; always beside an icon shape or a word.
+QColor severityColour(Severity severity, const QPalette &palette);
+QColor passedColour(const QPalette &palette);
 /// Background of something that carries the meaning.
-QColor semanticTint(Semantic semantic, const QPalette &palette);
+QColor severityTint(Severity severity, const QPalette &palette);
 
 /// Stripe of a node box and ticked role box.
 QColor roleColour(Role role, const QPalette &palette);

@@ -1,5 +1,6 @@
 #include "look/grid.h"
 
+#include <QFontDatabase>
 #include <QFontMetricsF>
 #include <QGuiApplication>
 #include <QWidget>
@@ -39,6 +40,11 @@ QFont scaled(QFont font, qreal factor, QFont::Weight weight)
         font.setPixelSize(qRound(font.pixelSize() * factor));
     font.setWeight(weight);
     return font;
+}
+
+QFont fixedFont()
+{
+    return scaled(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95);
 }
 
 } // namespace das

@@ -28,4 +28,7 @@ QMargins readingMargins(int start, int top, int end, int bottom);
 /// `font` in another size and weight: 1.5 DemiBold for page titles, 0.9 for what is less important.
 QFont scaled(QFont font, qreal factor, QFont::Weight weight = QFont::Normal);
 
+/// The font of commands, SQL and files.
+QFont fixedFont();
+
 } // namespace das

@@ -92,15 +92,7 @@ QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &sign
 
 QString iconNameOf(Severity severity)
 {
-    switch (severity) {
-    case Severity::Hint:
-        return u"hint"_s;
-    case Severity::Warning:
-        return u"warning"_s;
-    case Severity::Error:
-        break;
-    }
-    return u"error"_s;
+    return severityName(severity);
 }
 
 QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &sign, QSize size,
@@ -123,13 +115,13 @@ QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &sign
 QColor iconColour(const QString &name, const QPalette &palette)
 {
     if (name == "ok"_L1)
-        return semanticColour(Semantic::Passed, palette);
+        return passedColour(palette);
     if (name == "error"_L1)
-        return semanticColour(Semantic::Error, palette);
+        return severityColour(Severity::Error, palette);
     if (name == "warning"_L1)
-        return semanticColour(Semantic::Warning, palette);
+        return severityColour(Severity::Warning, palette);
     if (name == "hint"_L1 || name == "running"_L1)
-        return semanticColour(Semantic::Hint, palette);
+        return severityColour(Severity::Hint, palette);
     if (name == "todo"_L1 || name == "skipped"_L1 || name == "locked"_L1)
         return secondaryText(palette);
     return palette.color(QPalette::Active, QPalette::ButtonText);

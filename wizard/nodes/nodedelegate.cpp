@@ -40,7 +40,7 @@ QColor backgroundOf(const QStyleOptionViewItem &option, std::optional<Severity> 
     QColor colour = option.palette.color(QPalette::Active,
                                          isAlternate ? QPalette::AlternateBase : QPalette::Base);
     if (severity && *severity != Severity::Hint)
-        colour = semanticTint(semanticOf(*severity), option.palette);
+        colour = severityTint(*severity, option.palette);
     if (option.state.testFlag(QStyle::State_Selected)) {
         const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
         colour = mix(colour, accent, isDark(option.palette) ? 0.30 : 0.16);

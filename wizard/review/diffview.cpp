@@ -5,7 +5,6 @@
 #include "look/grid.h"
 #include "review/worddiff.h"
 
-#include <QFontDatabase>
 #include <QPainter>
 #include <QRegularExpression>
 #include <QScrollBar>
@@ -231,7 +230,7 @@ void DiffView::mark(int row, qsizetype start, qsizetype length, const QColor &co
 
 void DiffView::applyFont()
 {
-    setFont(scaled(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95));
+    setFont(fixedFont());
     placeGutter();
 }
 
@@ -299,7 +298,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.after));
     if (!isChange(line.kind))
         return;
-    painter.setPen(semanticColour(isAdded ? Semantic::Passed : Semantic::Error, palette()));
+    painter.setPen(isAdded ? passedColour(palette()) : severityColour(Severity::Error, palette()));
     const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).x(2), cell.height());
     painter.drawText(sign, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
 }

@@ -8,7 +8,6 @@
 #include <QAbstractButton>
 #include <QClipboard>
 #include <QEvent>
-#include <QFontDatabase>
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QLabel>
@@ -26,11 +25,6 @@ namespace {
 constexpr int kMaxLines = 9; ///< a longer text scrolls
 constexpr int kTextMargin = 2;
 
-QFont commandFont()
-{
-    return scaled(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95);
-}
-
 } // namespace
 
 CommandBlock::CommandBlock(const QList<NodeCommand> &commands, QWidget *parent) : QWidget(parent)
@@ -45,12 +39,12 @@ CommandBlock::CommandBlock(const QList<NodeCommand> &commands, QWidget *parent) 
         if (!command.node.isEmpty()) {
             auto *node = new QLabel(command.node);
             node->setTextFormat(Qt::PlainText);
-            node->setFont(commandFont());
+            node->setFont(fixedFont());
             table->addWidget(node, row, 0, Qt::AlignTop);
         }
         auto *line = new QLabel(command.command);
         line->setTextFormat(Qt::PlainText);
-        line->setFont(commandFont());
+        line->setFont(fixedFont());
         line->setWordWrap(true);
         line->setTextInteractionFlags(Qt::TextSelectableByMouse);
         table->addWidget(line, row, command.node.isEmpty() ? 0 : 1, 1,
@@ -71,7 +65,7 @@ CommandBlock::CommandBlock(const QString &text, const QString &name, QWidget *pa
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->setTabChangesFocus(true);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setFont(commandFont());
+    m_text->setFont(fixedFont());
     m_text->setAccessibleName(name);
     m_text->document()->setDocumentMargin(kTextMargin);
     m_text->viewport()->setAutoFillBackground(false); // the frame of the focus is below it

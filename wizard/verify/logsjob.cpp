@@ -45,11 +45,9 @@ QStringList watchableOf(const QList<LogFollower> &logs)
     return paths;
 }
 
-LogsAnswer answerOf(const LogsInput &input, Promise &promise)
+LogsAnswer answerOf(const ProductProfile &profile, LogsAnswer answer, Promise &promise)
 {
-    LogsAnswer answer;
-    answer.logs = input.logs;
-    answer.isNew = readAll(answer.logs, input.plan, promise) || !input.isJudged;
+    answer.isNew = readAll(answer.logs, answer.plan, promise) || answer.isNew;
     if (promise.isCanceled())
         return answer;
     answer.watchable = watchableOf(answer.logs);
@@ -57,9 +55,8 @@ LogsAnswer answerOf(const LogsInput &input, Promise &promise)
         return answer;
     QList<NodeLogResult> nodes;
     for (qsizetype i = 0; i < answer.logs.size(); ++i)
-        nodes.append({input.plan.nodes[i].id, answer.logs[i].facts(), answer.logs[i].problem()});
-    answer.plan = input.plan;
-    answer.verdicts = judgeCluster(*input.profile, input.plan, nodes);
+        nodes.append({answer.plan.nodes[i].id, answer.logs[i].facts(), answer.logs[i].problem()});
+    answer.verdicts = judgeCluster(profile, answer.plan, nodes);
     answer.summary = summaryOf(answer.verdicts);
     answer.causes = causesOf(answer.verdicts, answer.summary);
     return answer;
@@ -67,10 +64,12 @@ LogsAnswer answerOf(const LogsInput &input, Promise &promise)
 
 } // namespace
 
-QFuture<LogsAnswer> readLogsLater(const LogsInput &input, QThreadPool &pool)
+QFuture<LogsAnswer> readLogsLater(const ProductProfile &profile, const LogsAnswer &known,
+                                  QThreadPool &pool)
 {
-    return QtConcurrent::run(
-        &pool, [input](Promise &promise) { promise.addResult(answerOf(input, promise)); });
+    return QtConcurrent::run(&pool, [&profile, known](Promise &promise) {
+        promise.addResult(answerOf(profile, known, promise));
+    });
 }
 
 } // namespace das

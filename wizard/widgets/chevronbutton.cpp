@@ -14,7 +14,7 @@ namespace {
 constexpr int kChevron = 16;
 } // namespace
 
-ChevronButton::ChevronButton(Chevron chevron, QWidget *parent)
+ChevronButton::ChevronButton(Qt::ArrowType chevron, QWidget *parent)
     : QToolButton(parent),
       m_chevron(chevron)
 {
@@ -64,7 +64,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), textRect), Qt::AlignVCenter,
                      shown);
-    das::icon(m_chevron == Chevron::Down ? u"chevrondown"_s : u"chevronright"_s)
+    das::icon(m_chevron == Qt::DownArrow ? u"chevrondown"_s : u"chevronright"_s)
         .paint(&painter, QStyle::visualRect(layoutDirection(), rect(), chevronRect),
                Qt::AlignCenter, isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }

@@ -9,9 +9,7 @@ class ChevronButton : public QToolButton {
     Q_OBJECT
 
 public:
-    enum class Chevron : quint8 { Down, Right };
-
-    explicit ChevronButton(Chevron chevron, QWidget *parent = nullptr);
+    explicit ChevronButton(Qt::ArrowType chevron, QWidget *parent = nullptr);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -20,7 +18,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    Chevron m_chevron;
+    Qt::ArrowType m_chevron;
 };
 
 } // namespace das

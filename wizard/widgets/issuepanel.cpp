@@ -97,7 +97,7 @@ void IssuePanel::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     const QColor tint = m_severity == Severity::Hint
                             ? palette().color(QPalette::Active, QPalette::Base)
-                            : semanticTint(semanticOf(m_severity), palette());
+                            : severityTint(m_severity, palette());
     if (m_shape == Shape::Alone)
         return paintCard(painter, *this, rect(), tint);
     painter.fillRect(rect(), tint);

@@ -234,7 +234,7 @@ void IssueStrip::buildLine(const QList<Issue> &issues)
     m_line->setParent(this);
     if (issues.size() < 2)
         return;
-    auto *all = new ChevronButton(ChevronButton::Chevron::Down);
+    auto *all = new ChevronButton(Qt::DownArrow);
     all->setObjectName(u"allOfPageButton"_s);
     all->setText(tr("%n issues", nullptr, static_cast<int>(issues.size())));
     connect(all, &QToolButton::clicked, this, &IssueStrip::openList);

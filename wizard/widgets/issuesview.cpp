@@ -114,9 +114,8 @@ private:
                                 const IssueRow &row, bool isFirst)
     {
         const bool isTinted = row.severity && *row.severity != Severity::Hint;
-        painter->fillRect(option.rect, isTinted
-                                           ? semanticTint(semanticOf(*row.severity), option.palette)
-                                           : option.palette.color(QPalette::Base));
+        painter->fillRect(option.rect, isTinted ? severityTint(*row.severity, option.palette)
+                                                : option.palette.color(QPalette::Base));
         if (!isFirst)
             painter->fillRect(option.rect.left(), option.rect.top(), option.rect.width(), 1,
                               hairline(option.palette, QPalette::Base));

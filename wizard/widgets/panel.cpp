@@ -8,10 +8,7 @@
 
 namespace das {
 
-Panel::Panel(QWidget *parent, Surface surface, Size size)
-    : QFrame(parent),
-      m_surface(surface),
-      m_size(size)
+Panel::Panel(QWidget *parent, Surface surface) : QFrame(parent), m_surface(surface)
 {
     applyGrid();
 }
@@ -42,9 +39,8 @@ void Panel::changeEvent(QEvent *event)
 void Panel::applyGrid()
 {
     const Grid grid(this);
-    const bool isLarge = m_size == Size::Large;
-    const int across = grid.g(isLarge ? 1 : 2.0 / 3);
-    const int along = grid.g(isLarge ? 3.0 / 4 : 1.0 / 2);
+    const int across = grid.g(2.0 / 3);
+    const int along = grid.g(1.0 / 2);
     setContentsMargins(across, along, across, along);
 }
 

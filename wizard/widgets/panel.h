@@ -12,10 +12,8 @@ class Panel : public QFrame {
 public:
     /// Choice: Base, but Window in dark, where outlines of controls disappear on Base.
     enum class Surface : quint8 { Base, Window, Choice };
-    enum class Size : quint8 { Normal, Large };
 
-    explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base,
-                   Size size = Size::Normal);
+    explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base);
     /// Draws a 2 px edge in the accent colour.
     void setHighlighted(bool on);
     bool isHighlighted() const { return m_isHighlighted; }
@@ -28,7 +26,6 @@ private:
     void applyGrid();
 
     Surface m_surface;
-    Size m_size;
     bool m_isHighlighted = false;
 };
 

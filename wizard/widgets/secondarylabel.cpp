@@ -28,7 +28,7 @@ void SecondaryLabel::setSecondary(bool on)
 
 int SecondaryLabel::heightForWidth(int width) const
 {
-    const Measured now{text(), font(), contentsMargins()};
+    const std::tuple now{text(), font(), contentsMargins()};
     if (now != m_measured) {
         m_measured = now;
         m_heights.clear();

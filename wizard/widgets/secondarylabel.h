@@ -26,15 +26,8 @@ protected:
 private:
     void applyColour();
 
-    struct Measured {
-        QString text;
-        QFont font;
-        QMargins margins;
-
-        bool operator==(const Measured &) const = default;
-    };
     bool m_isSecondary = true;
-    mutable Measured m_measured;
+    mutable std::tuple<QString, QFont, QMargins> m_measured;
     mutable QHash<int, int> m_heights; ///< of what was measured, by width
 };
 

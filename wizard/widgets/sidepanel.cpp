@@ -116,7 +116,7 @@ QWidget *SidePanel::createTop(QUndoStack &undoStack, QMenu *planMenu)
     column->setSpacing(grid.g(1.0 / 9));
     auto *row = new QHBoxLayout;
     row->setSpacing(0);
-    m_plan = new ChevronButton(ChevronButton::Chevron::Down);
+    m_plan = new ChevronButton(Qt::DownArrow);
     m_plan->setObjectName(u"planButton"_s);
     m_plan->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
     connect(m_plan, &QToolButton::clicked, this, [this, planMenu] {
@@ -160,7 +160,7 @@ QWidget *SidePanel::createBottom()
         m_counts.append(count);
     }
     row->addStretch();
-    m_issues = new ChevronButton(ChevronButton::Chevron::Right);
+    m_issues = new ChevronButton(Qt::RightArrow);
     m_issues->setObjectName(u"allFindingsButton"_s);
     m_issues->setFont(scaled(QApplication::font(), 0.9));
     m_issues->setText(tr("All issues"));

@@ -6,7 +6,6 @@
 #include <QAbstractItemView>
 #include <QEvent>
 #include <QPainter>
-#include <QPointer>
 #include <QStyle>
 #include <QTimer>
 
@@ -15,45 +14,6 @@ using namespace std::chrono_literals;
 namespace das {
 
 namespace {
-
-/// Runs only while something that turns was painted since the last tick.
-class SpinnerTimer : public QObject {
-public:
-    SpinnerTimer()
-    {
-        m_timer.setInterval(100ms);
-        connect(&m_timer, &QTimer::timeout, this, &SpinnerTimer::tick);
-    }
-
-    int angle(QWidget *widget)
-    {
-        if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) > 0) {
-            m_widgets.append(widget);
-            if (!m_timer.isActive())
-                m_timer.start();
-        }
-        return m_angle;
-    }
-
-private:
-    void tick()
-    {
-        if (m_widgets.isEmpty()) {
-            m_timer.stop();
-            return;
-        }
-        m_angle = (m_angle + 30) % 360;
-        const QList<QPointer<QWidget>> widgets = std::exchange(m_widgets, {});
-        for (const QPointer<QWidget> &widget : widgets) {
-            if (widget != nullptr)
-                widget->update();
-        }
-    }
-
-    QTimer m_timer;
-    QList<QPointer<QWidget>> m_widgets;
-    int m_angle = 0;
-};
 
 /// "running" turns around its middle, of which `widget` is updated.
 void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *widget,
@@ -74,8 +34,17 @@ void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *wi
 
 int turningAngle(QWidget *widget)
 {
-    static SpinnerTimer clock;
-    return clock.angle(widget);
+    constexpr std::chrono::milliseconds kTick = 100ms;
+    if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) <= 0)
+        return 0;
+    if (!widget->property("isTurning").toBool()) {
+        widget->setProperty("isTurning", true);
+        QTimer::singleShot(kTick, widget, [widget] {
+            widget->setProperty("isTurning", false);
+            widget->update();
+        });
+    }
+    return static_cast<int>(std::chrono::steady_clock::now().time_since_epoch() / kTick % 12) * 30;
 }
 
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
