@@ -32,7 +32,6 @@ add_library(das_wizard STATIC
     deploy/homereviews.cpp
     deploy/homestarget.cpp
     deploy/nodecheckrun.cpp
-    deploy/restorepreview.cpp
     deploy/rolloutfields.cpp
     deploy/rolloutmarker.cpp
     deploy/rolloutmodel.cpp
@@ -57,7 +56,6 @@ add_library(das_wizard STATIC
     look/fontconfiguration.cpp
     look/grid.cpp
     look/icons.cpp
-    look/shortcut.cpp
     nodes/addrangepopover.cpp
     nodes/nodeactions.cpp
     nodes/nodecolumns.cpp
@@ -67,7 +65,6 @@ add_library(das_wizard STATIC
     nodes/nodespage.cpp
     nodes/nodetable.cpp
     nodes/nodetablemodel.cpp
-    nodes/pastednodes.cpp
     nodes/pastepopover.cpp
     nodes/rangeexpansion.cpp
     nodes/suggestions.cpp

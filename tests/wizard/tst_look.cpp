@@ -2,7 +2,7 @@
 #include "look/colours.h"
 #include "look/grid.h"
 #include "look/icons.h"
-#include "look/shortcut.h"
+#include "widgets/controls.h"
 
 #include <QApplication>
 #include <QDir>

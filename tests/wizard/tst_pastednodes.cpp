@@ -1,4 +1,4 @@
-#include "nodes/pastednodes.h"
+#include "nodes/nodepaste.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
 

@@ -1,7 +1,6 @@
 #include "nodes/addrangepopover.h"
 
 #include "look/icons.h"
-#include "look/shortcut.h"
 #include "nodes/rangeexpansion.h"
 #include "widgets/controls.h"
 #include "widgets/fieldhelp.h"

@@ -1,10 +1,10 @@
 #include "nodes/nodeactions.h"
 
 #include "look/icons.h"
-#include "look/shortcut.h"
 #include "nodes/nodedelegate.h"
 #include "nodes/nodetable.h"
 #include "nodes/nodetablemodel.h"
+#include "widgets/controls.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/nodeedits.h"
-#include "nodes/pastednodes.h"
+#include "nodes/nodepaste.h"
 #include "session/plansession.h"
 
 #include <QAction>

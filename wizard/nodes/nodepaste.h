@@ -2,6 +2,7 @@
 
 #include "nodes/nodecolumns.h"
 #include "plan/clusterplan.h"
+#include "profile/productprofile.h"
 
 #include <QList>
 #include <QString>
@@ -41,5 +42,18 @@ struct NodePaste {
 };
 /// Tells the columns by their titles, else by what stands in them.
 NodePaste readPaste(const ClusterPlan &plan, QList<QStringList> cells);
+
+/// What becomes of a pasted row.
+struct PastedNode {
+    qsizetype index = 0; ///< in the plan; from its end on it is a new node
+    NodePlan node;
+    QString problem = {}; ///< why the row is left out
+};
+/// Rows with a name go to the node of that name, others to the nodes that have no address yet, in
+/// order. What was not copied of a new node is derived from its name and from the other nodes.
+QList<PastedNode> pastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+                              const NodePaste &paste);
+/// Puts them into the plan and returns their rows.
+QList<int> putNodes(ClusterPlan &plan, const QList<PastedNode> &nodes);
 
 } // namespace das

@@ -4,7 +4,6 @@
 #include "look/colours.h"
 #include "look/grid.h"
 #include "look/icons.h"
-#include "look/shortcut.h"
 #include "nodes/addrangepopover.h"
 #include "nodes/nodeactions.h"
 #include "nodes/nodetable.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/pastednodes.h"
+#include "nodes/nodepaste.h"
 #include "session/plansession.h"
 #include "widgets/popover.h"
 

@@ -2,7 +2,6 @@
 
 #include "look/colours.h"
 #include "look/icons.h"
-#include "look/shortcut.h"
 #include "support/literals.h"
 
 #include <QAbstractItemView>
@@ -152,6 +151,12 @@ QList<QWidget *> tabStopsIn(const QWidget &inside)
 void followItemViewPalette(QAbstractItemView &view)
 {
     new PaletteFollower(view);
+}
+
+QString withoutShortcut(QString text)
+{
+    static const QRegularExpression appended(u"\\(&.\\)"_s);
+    return text.remove(appended).remove(u'&');
 }
 
 } // namespace das

@@ -3,6 +3,7 @@
 #include "look/grid.h"
 
 #include <QApplication>
+#include <QString>
 #include <QStringList>
 
 class QAbstractButton;
@@ -59,5 +60,9 @@ QList<QWidget *> tabStopsIn(const QWidget &inside);
 
 /// Gives the view itemViewPalette(), now and whenever the desktop's colours change.
 void followItemViewPalette(QAbstractItemView &view);
+
+/// The text of a button or label without its keyboard shortcut: "Save" of "&Save", and of "(&S)"
+/// behind a text in a script that has no letters on the keys.
+QString withoutShortcut(QString text);
 
 } // namespace das

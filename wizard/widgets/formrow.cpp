@@ -2,7 +2,6 @@
 
 #include "look/grid.h"
 #include "look/icons.h"
-#include "look/shortcut.h"
 #include "plan/planvalues.h"
 #include "support/text.h"
 #include "widgets/controls.h"
