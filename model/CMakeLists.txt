@@ -99,7 +99,6 @@ set(sources
     topology/diagrampage.cpp
     topology/lanelayout.cpp
     topology/lanes.cpp
-    topology/links.cpp
     topology/portsummary.cpp
     topology/primitives.cpp
     topology/servicelayout.cpp

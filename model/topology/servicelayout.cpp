@@ -4,11 +4,43 @@
 #include "topology/primitives.h"
 #include "topology/textmeasure.h"
 
+#include <QLineF>
+
 #include <algorithm>
 
 namespace das {
 
 namespace {
+
+constexpr qreal kLabelMargin = 12; ///< what stays of the line on each side of its label
+constexpr qreal kPatchPadding = 3;
+constexpr TextStyle kLabel{11, false, ColourRole::Text};
+
+void addLabel(TopologyDiagram &diagram, const QString &text, const QLineF &link)
+{
+    const qsizetype before = diagram.texts.size();
+    const QPointF middle = link.center();
+    addText(diagram, {}, text, {middle, link.dx() - 2 * kLabelMargin, TextAnchor::Middle}, kLabel);
+    if (diagram.texts.size() == before)
+        return;
+    DiagramText &label = diagram.texts.last();
+    const qreal width = textWidth(label.text, kLabel.pixelSize) + 2 * kPatchPadding;
+    label.patch = QRectF(middle.x() - width / 2, middle.y() - kLabel.pixelSize * 0.7, width,
+                         kLabel.pixelSize * 1.4);
+}
+
+void addLink(TopologyDiagram &diagram, const TopologyService &service)
+{
+    const QPointF end(service.rect.left(), service.rect.center().y());
+    const QPointF start(end.x() - kServiceDistance, end.y());
+    const bool isCut = !service.state.reachable;
+    diagram.lines.append({.id = "link:"_L1 + service.boxId.section(u':', 1),
+                          .points = {start, end},
+                          .dots = {start},
+                          .colour = isCut ? ColourRole::Error : ColourRole::Link,
+                          .dashed = isCut});
+    addLabel(diagram, service.link, {start, end});
+}
 
 constexpr qreal kLeastGap = 14;
 constexpr qreal kMaxGap = 60;
@@ -105,6 +137,8 @@ void addServices(TopologyDiagram &diagram, QList<TopologyService> &services, qre
         addService(diagram, service);
         y += kServiceSize.height() + gap;
     }
+    for (const TopologyService &service : std::as_const(services))
+        addLink(diagram, service);
 }
 
 } // namespace das

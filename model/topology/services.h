@@ -23,11 +23,8 @@ struct TopologyService {
     QString detail; ///< "11 databases"; not used beside chips
     QString link;   ///< protocol and port: "JDBC 3306"
     QList<ServiceChip> chips;
-    Roles users = Roles::fromInt(15); ///< nodes with any of these roles connect to it
     ElementState state;
     QRectF rect; ///< where the layout puts it
-
-    bool isUsedBy(Roles roles) const { return !roles || (roles & users); }
 };
 
 /// The services of the plan in the order databases, HBase, HDFS, Subversion. Every node uses all of

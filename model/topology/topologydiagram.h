@@ -55,7 +55,7 @@ struct DiagramIcon {
 
 /// A run of straight lines, with dots where it leaves the cluster.
 struct DiagramLine {
-    QString id; ///< "link:hbase"; lines of one bus share it; empty in the legend
+    QString id; ///< "link:hbase"; empty in the legend
     QList<QPointF> points;
     QList<QPointF> dots;
     ColourRole colour = ColourRole::Link;

@@ -2,7 +2,6 @@
 
 #include "support/text.h"
 #include "topology/lanelayout.h"
-#include "topology/links.h"
 #include "topology/primitives.h"
 #include "topology/servicelayout.h"
 #include "topology/textmeasure.h"
@@ -30,7 +29,6 @@ struct Content {
     const ClusterPlan &plan;
     QList<TopologyLane> lanes;
     QList<TopologyService> services;
-    qreal gap = linkGap(services, lanes); ///< between frame and services
 
     qreal frameWidth(qsizetype columns) const
     {
@@ -38,7 +36,7 @@ struct Content {
     }
     qreal width(qsizetype columns) const
     {
-        return frameWidth(columns) + gap + kServiceSize.width();
+        return frameWidth(columns) + kServiceDistance + kServiceSize.width();
     }
     qreal lanesHeight(qsizetype columns) const
     {
@@ -203,8 +201,7 @@ TopologyDiagram layoutTopology(const ClusterPlan &plan, const ProductProfile *pr
     const QRectF frame(0, 0, content.frameWidth(columns), content.frameHeight(columns));
     addFrame(diagram, content, frame);
     addLanes(diagram, content, frame, columns);
-    addServices(diagram, content.services, frame.right() + content.gap, frame.height());
-    addLinks(diagram, frame, content.lanes, content.services);
+    addServices(diagram, content.services, frame.right() + kServiceDistance, frame.height());
     const qreal legendRight = addLegend(diagram, frame.bottom() + kLegendMiddle);
     diagram.bounds =
         QRectF(0, 0, std::max(content.width(columns), legendRight), frame.height() + kLegendHeight);

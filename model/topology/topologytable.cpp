@@ -44,24 +44,10 @@ QString portNumbers(const NodePlan &node, const QList<EffectivePort> &ports)
     return numbers.isEmpty() ? QString::number(node.port) : numbers.join(", "_L1);
 }
 
-QString servicesOf(Roles roles, const QList<TopologyService> &services)
+QString namesOf(const QList<TopologyService> &services)
 {
-    QStringList used;
-    for (const TopologyService &service : services)
-        if (service.isUsedBy(roles))
-            used.append(service.title);
-    if (used.size() == services.size() && services.size() > 1)
-        return Text::tr("all %1 services").arg(QString::number(services.size()));
-    return used.join(", "_L1);
-}
-
-QString usersOf(const TopologyService &service, const QList<TopologyLane> &lanes)
-{
-    QStringList users;
-    for (const TopologyLane &lane : lanes)
-        if (service.isUsedBy(lane.roles))
-            users.append(lane.title);
-    return users.size() == lanes.size() ? Text::tr("all nodes") : users.join(", "_L1);
+    return services.size() == 1 ? services.first().title
+                                : Text::tr("all %1 services").arg(QString::number(services.size()));
 }
 
 /// The members of a quorum with their state, since the drawing shows them as chips.
@@ -86,10 +72,10 @@ QList<TopologyRow> topologyTable(const ClusterPlan &plan, const ProductProfile *
 {
     const QList<TopologyLane> lanes = topologyLanes(plan, profile, state);
     const QList<TopologyService> services = topologyServices(plan, profile, state);
+    const QString connects = namesOf(services);
     QList<TopologyRow> rows;
     for (const TopologyLane &lane : lanes) {
         const QString group = groupTitle(lane.title, lane.cards.size());
-        const QString connects = servicesOf(lane.roles, services);
         for (const NodeCard &card : lane.cards) {
             const QString note = card.commits ? Text::tr("commits to Subversion") : QString();
             rows.append({group, card.boxId, card.where, card.node.id, card.node.ip,
@@ -100,7 +86,7 @@ QList<TopologyRow> topologyTable(const ClusterPlan &plan, const ProductProfile *
     const QString group = groupTitle(Text::tr("Services"), services.size());
     for (const TopologyService &service : services)
         rows.append({group, service.boxId, service.where, service.title, service.host, service.link,
-                     usersOf(service, lanes), service.state.mark, wordFor(service.state, true),
+                     Text::tr("all nodes"), service.state.mark, wordFor(service.state, true),
                      joined({service.state.issue, service.detail, chipsText(service)})});
     return rows;
 }

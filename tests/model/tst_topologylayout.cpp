@@ -1,6 +1,5 @@
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
-#include "topology/links.h"
 #include "topology/services.h"
 #include "topology/slidelayout.h"
 #include "topology/textmeasure.h"
@@ -322,34 +321,6 @@ private slots:
         for (const DiagramLine &line : diagram.lines)
             if (!line.id.isEmpty())
                 QCOMPARE(line.dashed, line.id == u"link:svn"_s);
-    }
-
-    void bus_takes_only_the_lanes_that_use_the_service()
-    {
-        TopologyService everywhere;
-        everywhere.boxId = kDatabaseBox;
-        TopologyService some;
-        some.boxId = kHdfsBox;
-        some.users = Role::Receiver | Role::Indexer;
-        everywhere.rect = {622, 0, 208, 86};
-        some.rect = {622, 200, 208, 86};
-        QList<TopologyLane> lanes;
-        for (qreal y = 30; const Role role : {Role::Receiver, Role::Analyzer, Role::Indexer}) {
-            TopologyLane &lane = lanes.emplaceBack();
-            lane.roles = role;
-            lane.rect = {14, y, 472, 80};
-            y += 90;
-        }
-        TopologyDiagram diagram;
-        addLinks(diagram, {0, 0, 500, 400}, lanes, {everywhere, some});
-        QList<QPointF> dots;
-        for (const DiagramLine &line : diagram.lines)
-            if (line.id == u"link:hdfs"_s)
-                dots += line.dots;
-        QCOMPARE(dots, QList<QPointF>({{486, 70}, {486, 250}}));
-        QCOMPARE(diagram.lines.last().points, QList<QPointF>({{510, 243}, {622, 243}}));
-        QCOMPARE(linkGap({everywhere, some}, lanes.first(2)), 122);
-        QCOMPARE(linkGap({some, some, some}, lanes.first(2)), 142);
     }
 
     void services_follow_the_plan_data()
