@@ -47,11 +47,11 @@ Result<std::optional<QByteArray>> writtenFile(const PackSource &pack, const Node
 
 /// The keys of a properties file, of two with one name the last.
 struct Entries {
-    QList<PropertyEntry> list;
+    QList<Property> list;
     QSet<QString> keys;
     SourceText source;
 
-    int lineOf(const PropertyEntry &entry) const { return source.lineAt(entry.begin); }
+    int lineOf(const Property &entry) const { return source.lineAt(entry.begin); }
 };
 
 Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, const QString &path)
@@ -64,7 +64,7 @@ Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, co
     if (!source)
         return tl::unexpected(source.error());
     Entries entries;
-    const QList<PropertyEntry> all = propertyEntries(*source);
+    const QList<Property> all = propertiesOf(*source);
     for (auto entry = all.crbegin(); entry != all.crend(); ++entry) {
         if (entries.keys.contains(entry->key))
             continue;
@@ -77,7 +77,7 @@ Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, co
 
 /// "FILE//XPATH,false" or "FILE//XPATH[@ATTRIBUTE],true", read as ciphertool.sh does (facts: vault,
 /// ciphertool.sh).
-Result<CipherAlias> aliasOf(const PropertyEntry &entry, const Entries &entries)
+Result<CipherAlias> aliasOf(const Property &entry, const Entries &entries)
 {
     const qsizetype path = entry.value.indexOf("//"_L1);
     const qsizetype comma = entry.value.indexOf(u',', std::max(path, qsizetype(0)));
@@ -229,14 +229,14 @@ Result<QStringList> passwordsOf(const CipherAlias &alias, const QString &toolFil
 /// Aliases and stored passwords belong together, one each.
 Result<> checkPairs(const Entries &tool, const Entries &text)
 {
-    for (const PropertyEntry &entry : tool.list) {
+    for (const Property &entry : tool.list) {
         if (!text.keys.contains(entry.key))
             return fail(Text::tr("%1 is missing from cipher-text.properties; add it, or remove the "
                                  "alias. Otherwise the alias becomes the password")
                             .arg(entry.key),
                         tool.source.file(), tool.lineOf(entry));
     }
-    for (const PropertyEntry &entry : text.list) {
+    for (const Property &entry : text.list) {
         if (!tool.keys.contains(entry.key))
             return fail(Text::tr("%1 is missing from cipher-tool.properties; add it, or remove the "
                                  "password. Otherwise ciphertool.sh fails")
@@ -252,7 +252,7 @@ Result<QList<EditOp>> passwordsToStore(const Entries &tool, const Entries &text,
                                        Documents &documents)
 {
     QList<EditOp> ops;
-    for (const PropertyEntry &entry : tool.list) {
+    for (const Property &entry : tool.list) {
         const Result<CipherAlias> alias = aliasOf(entry, tool);
         if (!alias)
             return tl::unexpected(alias.error());

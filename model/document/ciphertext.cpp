@@ -10,7 +10,7 @@ namespace {
 QString storedText(const SourceText &source, const QString &alias)
 {
     QString text;
-    for (const PropertyEntry &entry : propertyEntries(source)) {
+    for (const Property &entry : propertiesOf(source)) {
         if (entry.key == alias)
             text = entry.value;
     }
@@ -61,7 +61,7 @@ bool isEncrypted(const SourceText &source, const QString &alias)
 
 bool isEncrypted(const SourceText &source)
 {
-    return std::ranges::any_of(propertyEntries(source), [&source](const PropertyEntry &entry) {
+    return std::ranges::any_of(propertiesOf(source), [&source](const Property &entry) {
         return isEncrypted(source, entry.key);
     });
 }

@@ -9,15 +9,6 @@ namespace das {
 
 namespace {
 
-/// One key of the file; the value span reaches over continuation lines.
-struct Property {
-    QString key;
-    QString value;
-    QString separator; ///< as written, between key and value
-    qsizetype begin = 0;
-    TextSpan valueSpan;
-};
-
 /// One line as Java sees it, with the offset of each of its characters.
 struct LogicalLine {
     QString text;
@@ -169,18 +160,6 @@ Property propertyOf(const LogicalLine &line)
     return property;
 }
 
-QList<Property> propertiesOf(QStringView text)
-{
-    QList<Property> properties;
-    LineReader reader(text);
-    while (!reader.atEnd()) {
-        const LogicalLine line = reader.next();
-        if (!line.offsets.isEmpty())
-            properties.append(propertyOf(line));
-    }
-    return properties;
-}
-
 QString unicodeEscape(QChar c)
 {
     return u"\\u"_s + QString::number(c.unicode(), 16).toUpper().rightJustified(4, u'0');
@@ -241,23 +220,21 @@ QString usualSeparator(const QList<Property> &properties)
                : properties.last().separator;
 }
 
-tl::unexpected<Error> ambiguousKey(const SourceText &source, const QString &key,
-                                   const QList<qsizetype> &offsets)
+tl::unexpected<Error> ambiguousKey(const SourceText &source, const QList<Property> &found)
 {
+    QList<qsizetype> offsets;
+    for (const Property &each : found)
+        offsets.append(each.begin);
     return fail(Text::tr("duplicate key %1 on lines %2; keep one of them")
-                    .arg(key, lineList(source, offsets)),
+                    .arg(found.first().key, lineList(source, offsets)),
                 source.file(), source.lineAt(offsets.last()));
 }
 
 Result<QList<TextEdit>> setActive(const SourceText &source, const QList<Property> &found,
                                   const EditOp &op)
 {
-    if (found.size() > 1) {
-        QList<qsizetype> offsets;
-        for (const Property &each : found)
-            offsets.append(each.begin);
-        return ambiguousKey(source, op.at, offsets);
-    }
+    if (found.size() > 1)
+        return ambiguousKey(source, found);
     const Property &property = found.first();
     if (property.value == op.value)
         return QList<TextEdit>();
@@ -267,15 +244,11 @@ Result<QList<TextEdit>> setActive(const SourceText &source, const QList<Property
                                  escapedValue(op.value, separator)}};
 }
 
-/// A comment line that is a key with one value, and nothing else.
-struct HiddenProperty {
-    TextSpan line;
-    QString separator;
-};
-
-QList<HiddenProperty> hiddenProperties(QStringView text, const QString &key)
+/// The comment lines that are this key with one value, and nothing else; each from the begin of its
+/// line to its end.
+QList<Property> hiddenProperties(QStringView text, const QString &key)
 {
-    QList<HiddenProperty> hidden;
+    QList<Property> hidden;
     LineReader reader(text);
     while (!reader.atEnd())
         reader.next();
@@ -289,7 +262,8 @@ QList<HiddenProperty> hiddenProperties(QStringView text, const QString &key)
         const QStringView value = content.sliced(property.valueSpan.begin);
         if (property.key == key && !property.separator.isEmpty() &&
             std::none_of(value.cbegin(), value.cend(), isSpace))
-            hidden.append({span, property.separator});
+            hidden.append(
+                {key, property.value, property.separator, span.begin, {span.end, span.end}});
     }
     return hidden;
 }
@@ -318,18 +292,15 @@ TextEdit appended(const SourceText &source, const QString &line)
 Result<QList<TextEdit>> uncomment(const SourceText &source, const QList<Property> &properties,
                                   const EditOp &op)
 {
-    const QList<HiddenProperty> hidden = hiddenProperties(source.text(), op.at);
-    if (hidden.size() > 1) {
-        QList<qsizetype> offsets;
-        for (const HiddenProperty &each : hidden)
-            offsets.append(each.line.begin);
-        return ambiguousKey(source, op.at, offsets);
-    }
+    const QList<Property> hidden = hiddenProperties(source.text(), op.at);
+    if (hidden.size() > 1)
+        return ambiguousKey(source, hidden);
     const QString separator =
         hidden.isEmpty() ? usualSeparator(properties) : hidden.first().separator;
     const QString line = escapedKey(op.at) + separator + escapedValue(op.value, separator);
-    return QList<TextEdit>{hidden.isEmpty() ? appended(source, line)
-                                            : TextEdit{hidden.first().line, line}};
+    if (hidden.isEmpty())
+        return QList<TextEdit>{appended(source, line)};
+    return QList<TextEdit>{{{hidden.first().begin, hidden.first().valueSpan.end}, line}};
 }
 
 } // namespace
@@ -345,7 +316,7 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
         return fail(Text::tr("a properties file supports only keys and values"), source.file());
     if (op.at.isEmpty())
         return fail(Text::tr("the key is missing"), source.file());
-    const QList<Property> properties = propertiesOf(source.text());
+    const QList<Property> properties = propertiesOf(source);
     const QList<Property> found = named(properties, op.at);
     if (!found.isEmpty())
         return setActive(source, found, op);
@@ -356,16 +327,20 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
 
 Result<QString> currentPropertiesValue(const SourceText &source, const EditOp &op)
 {
-    const QList<Property> found = named(propertiesOf(source.text()), op.at);
+    const QList<Property> found = named(propertiesOf(source), op.at);
     return found.isEmpty() ? QString() : found.last().value;
 }
 
-QList<PropertyEntry> propertyEntries(const SourceText &source)
+QList<Property> propertiesOf(const SourceText &source)
 {
-    QList<PropertyEntry> entries;
-    for (const Property &property : propertiesOf(source.text()))
-        entries.append({property.key, property.value, property.begin});
-    return entries;
+    QList<Property> properties;
+    LineReader reader(source.text());
+    while (!reader.atEnd()) {
+        const LogicalLine line = reader.next();
+        if (!line.offsets.isEmpty())
+            properties.append(propertyOf(line));
+    }
+    return properties;
 }
 
 } // namespace das

@@ -30,7 +30,7 @@ void findGlued(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
     const PackDocument &file = files.document(place.path, place.kind);
     const QString &key = place.op.at;
-    for (const PropertyEntry &entry : propertyEntries(file.source)) {
+    for (const Property &entry : propertiesOf(file.source)) {
         if (entry.key.size() > key.size() && entry.key.startsWith(key) &&
             entry.key[key.size()] != u'.')
             home.glued.append({key, {file.file, file.lines.at(entry.begin)}});

@@ -27,7 +27,7 @@ Result<PackDocument> readDocument(const PackSource &pack, const QString &path, D
 HomeValue propertyIn(const PackDocument &document, const QString &key)
 {
     HomeValue value{.place = {document.file, 0}};
-    for (const PropertyEntry &entry : propertyEntries(document.source)) {
+    for (const Property &entry : propertiesOf(document.source)) {
         if (entry.key == key)
             value = {entry.value, {document.file, document.lines.at(entry.begin)}, true};
     }

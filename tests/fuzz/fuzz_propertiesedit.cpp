@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const auto source = fuzz::takeFile(input, DocumentKind::Properties);
     if (!source)
         return 0;
-    const QList<PropertyEntry> entries = propertyEntries(*source);
+    const QList<Property> entries = propertiesOf(*source);
     if (place < entries.size())
         op.at = entries[place].key;
     fuzz::checkedEdit(DocumentKind::Properties, *source, op);

@@ -49,7 +49,7 @@ bool isRestKept(const SourceText &source, const SourceText &edited, QList<TextEd
 QStringList otherProperties(const SourceText &source, const EditOp &op)
 {
     QStringList values;
-    for (const PropertyEntry &entry : propertyEntries(source)) {
+    for (const Property &entry : propertiesOf(source)) {
         if (entry.key != op.at)
             values += entry.key + u'=' + entry.value;
     }
