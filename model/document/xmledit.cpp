@@ -87,7 +87,7 @@ tl::unexpected<Error> notFitting(const XmlFile &file, const XmlPath &path)
 
 /// Puts the fragment where the path says that it is missing.
 Result<QList<TextEdit>> insertMissing(const XmlFile &file, const XmlPath &path,
-                                      const XmlFragment &fragment, const EditOp &op)
+                                      const XmlFile &fragment, const EditOp &op)
 {
     if (path.steps.size() < 2)
         return missing(file, path);
@@ -106,7 +106,7 @@ Result<QList<TextEdit>> insertMissing(const XmlFile &file, const XmlPath &path,
 }
 
 /// The element that a comment hides: `<!--Name>v</Name-->`, `<!-- <Name>v</Name> -->` and mixtures.
-Result<XmlFragment> commentedElement(const XmlFile &file, TextSpan comment)
+Result<XmlFile> commentedElement(const XmlFile &file, TextSpan comment)
 {
     QString content =
         file.source.text().sliced(comment.begin + 4, comment.end - comment.begin - 7).toString();
@@ -156,7 +156,7 @@ Result<QList<TextEdit>> insertPath(const XmlFile &file, const XmlPath &path, QSt
         return tl::unexpected(parent.error());
     for (qsizetype i = path.steps.size() - 1; i >= known; --i)
         content = markupOf(path.steps[i], content);
-    const Result<XmlFragment> fragment = parseFragment(content, file.source.file());
+    const Result<XmlFile> fragment = parseFragment(content, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
     const Result<TextEdit> edit = insertElements(file, *parent, -1, {{*fragment, 0}});
@@ -166,11 +166,9 @@ Result<QList<TextEdit>> insertPath(const XmlFile &file, const XmlPath &path, QSt
 }
 
 /// The same fragment with a root that holds `value`.
-Result<XmlFragment> withText(const XmlFragment &fragment, const QString &value,
-                             const XmlFile &target)
+Result<XmlFile> withText(const XmlFile &fragment, const QString &value, const XmlFile &target)
 {
-    const XmlFile file{fragment.source, fragment.index};
-    const Result<QList<TextEdit>> edits = setElementText(file, 0, value, target.source);
+    const Result<QList<TextEdit>> edits = setElementText(fragment, 0, value, target.source);
     if (!edits)
         return tl::unexpected(edits.error());
     const Result<SourceText> edited = fragment.source.withEdits(*edits);
@@ -182,7 +180,7 @@ Result<XmlFragment> withText(const XmlFragment &fragment, const QString &value,
 /// A comment that hides what the path names.
 struct HiddenElement {
     TextSpan comment;
-    XmlFragment fragment;
+    XmlFile fragment;
 };
 
 QList<HiddenElement> hiddenElements(const XmlFile &file, int parent, const XmlStep &step)
@@ -191,7 +189,7 @@ QList<HiddenElement> hiddenElements(const XmlFile &file, int parent, const XmlSt
     for (const XmlMark &mark : file.index.marks()) {
         if (!mark.isComment || mark.parent != parent)
             continue;
-        const Result<XmlFragment> fragment = commentedElement(file, mark.span);
+        const Result<XmlFile> fragment = commentedElement(file, mark.span);
         if (fragment && fragment->index.marks().isEmpty() && fragment->index.satisfies(0, step))
             hidden.append({mark.span, *fragment});
     }
@@ -216,12 +214,12 @@ Result<QList<TextEdit>> uncomment(const XmlFile &file, const XmlPath &path, cons
             offsets.append(each.comment.begin);
         return ambiguous(file, path, offsets);
     }
-    const Result<XmlFragment> shown =
+    const Result<XmlFile> shown =
         hidden.isEmpty() ? parseFragment(markupOf(path.steps.last(), {}), file.source.file())
-                         : Result<XmlFragment>(hidden.first().fragment);
+                         : Result<XmlFile>(hidden.first().fragment);
     if (!shown)
         return tl::unexpected(shown.error());
-    const Result<XmlFragment> fragment = withText(*shown, op.value, file);
+    const Result<XmlFile> fragment = withText(*shown, op.value, file);
     if (!fragment)
         return tl::unexpected(fragment.error());
     if (!fragment->index.satisfies(0, path.steps.last()))
@@ -233,7 +231,7 @@ Result<QList<TextEdit>> uncomment(const XmlFile &file, const XmlPath &path, cons
 
 Result<QList<TextEdit>> ensure(const XmlFile &file, const XmlPath &path, const EditOp &op)
 {
-    const Result<XmlFragment> fragment = parseFragment(op.value, file.source.file());
+    const Result<XmlFile> fragment = parseFragment(op.value, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
     if (!fragment->index.satisfies(0, path.steps.last()))

@@ -74,7 +74,7 @@ Indentation childIndentation(const XmlFile &file, int parent, int after)
 
 /// The column that the lines of a fragment's element are counted from: that of its end tag, as
 /// the first line often stands behind other text.
-qsizetype baseColumn(const XmlFragment &fragment, int element)
+qsizetype baseColumn(const XmlFile &fragment, int element)
 {
     const QStringView text = fragment.source.text();
     const XmlElement &root = fragment.index.element(element);
@@ -84,7 +84,7 @@ qsizetype baseColumn(const XmlFragment &fragment, int element)
 
 /// Whether the line that begins at `offset` is part of a value, which must stay: of an attribute,
 /// or of a leaf's text.
-bool isInValue(const XmlFragment &fragment, qsizetype offset)
+bool isInValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
     // The innermost element round the offset is the last one that begins before it.
@@ -165,7 +165,7 @@ Result<TextEdit> insertEach(const XmlFile &file, int parent, int after, const It
 class ItemPattern {
 public:
     ItemPattern() = default;
-    ItemPattern(const XmlFragment &item, const XmlFragment &markup)
+    ItemPattern(const XmlFile &item, const XmlFile &markup)
         : m_item(withoutLeaves(item)),
           m_markup(withoutLeaves(markup))
     {
@@ -199,7 +199,7 @@ private:
         });
     }
 
-    static QStringList withoutLeaves(const XmlFragment &fragment)
+    static QStringList withoutLeaves(const XmlFile &fragment)
     {
         const QStringView text = fragment.source.text();
         QStringList parts;
@@ -221,13 +221,13 @@ private:
 
 } // namespace
 
-QStringView XmlFragment::markup(int element) const
+QStringView XmlFile::markup(int element) const
 {
     const TextSpan span = index.element(element).span();
     return source.text().sliced(span.begin, span.end - span.begin);
 }
 
-Result<XmlFragment> parseFragment(const QString &text, const QString &file)
+Result<XmlFile> parseFragment(const QString &text, const QString &file)
 {
     if (text.contains(QChar())) // which QXmlStreamReader takes between attributes
         return fail(Text::tr("the new XML contains a NUL byte"), file);
@@ -237,7 +237,7 @@ Result<XmlFragment> parseFragment(const QString &text, const QString &file)
     const Result<XmlIndex> index = XmlIndex::build(*source);
     if (!index)
         return fail(Text::tr("the new XML %1").arg(index.error().message), file);
-    return XmlFragment{*source, *index};
+    return XmlFile{*source, *index};
 }
 
 Indentation indentationOf(const XmlFile &file, int element)
@@ -287,11 +287,11 @@ Result<TextEdit> insertItems(const XmlFile &file, int parent, int after, const Q
         [&](QString &body, const QString &item, const Indentation &indentation) -> Result<> {
             if (pattern.addMarkup(body, item))
                 return {};
-            const Result<XmlFragment> fragment = parseFragment(item, file.source.file());
+            const Result<XmlFile> fragment = parseFragment(item, file.source.file());
             if (!fragment)
                 return tl::unexpected(fragment.error());
             const Result<QString> markup = indentedMarkup(file, {*fragment, 0}, indentation);
-            const Result<XmlFragment> written = markup.and_then(
+            const Result<XmlFile> written = markup.and_then(
                 [&](const QString &text) { return parseFragment(text, file.source.file()); });
             if (written)
                 pattern = ItemPattern(*fragment, *written);

@@ -10,14 +10,8 @@
 
 namespace das {
 
-/// A file with its index: what every XML edit needs.
+/// A file, or a fragment that is to be put into one, with its index: what every XML edit needs.
 struct XmlFile {
-    const SourceText &source;
-    XmlIndex index;
-};
-
-/// A piece of XML with one root element that is to be put into a file.
-struct XmlFragment {
     SourceText source;
     XmlIndex index;
 
@@ -25,12 +19,13 @@ struct XmlFragment {
     QStringView markup(int element) const;
 };
 
-/// Parses `text`; blank lines round it are dropped. Errors name `file`, which it is meant for.
-Result<XmlFragment> parseFragment(const QString &text, const QString &file);
+/// Parses `text`, which has one root element; blank lines round it are dropped. Errors name `file`,
+/// which it is meant for.
+Result<XmlFile> parseFragment(const QString &text, const QString &file);
 
 /// One element of a fragment.
 struct FragmentElement {
-    const XmlFragment &fragment;
+    const XmlFile &fragment;
     int element = 0;
 };
 

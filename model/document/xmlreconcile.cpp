@@ -193,7 +193,7 @@ Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent, const
     const QList<int> &present = file.index.element(parent).children;
     const qsizetype common = std::min(present.size(), items.size());
     for (qsizetype i = 0; i < common; ++i) {
-        const Result<XmlFragment> item = parseFragment(items[i], file.source.file());
+        const Result<XmlFile> item = parseFragment(items[i], file.source.file());
         if (!item)
             return tl::unexpected(item.error());
         edits.add(reconcileElement(file, present[i], {*item, 0}));

@@ -12,7 +12,7 @@ namespace {
 /// The step that names the fragment's root, perhaps by its first attribute.
 XmlStep stepTo(const QString &fragment, bool byAttribute)
 {
-    const Result<XmlFragment> parsed = parseFragment(fragment, u"file"_s);
+    const Result<XmlFile> parsed = parseFragment(fragment, u"file"_s);
     if (!parsed)
         return {u"broken"_s, {}};
     const XmlElement &root = parsed->index.element(0);

@@ -129,7 +129,7 @@ bool saysFragments(const SourceText &edited, const EditOp &op)
     const QList<int> elements = isOne ? QList<int>{target} : index->element(target).children;
     const QStringList fragments = isOne ? QStringList{op.value} : op.items;
     return std::ranges::equal(elements, fragments, [&](int element, const QString &fragment) {
-        const Result<XmlFragment> wanted = parseFragment(fragment, edited.file());
+        const Result<XmlFile> wanted = parseFragment(fragment, edited.file());
         return wanted && says({*index, element}, {wanted->index, 0});
     });
 }
