@@ -100,12 +100,11 @@ std::pair<size_t, size_t> equalEnds(const FileLines &before, const FileLines &af
     return {same, last > kCompared ? last - kCompared : 0};
 }
 
-enum class LineKind : quint8 { Context, Removed, Added };
-
 struct ComparedLine {
-    LineKind kind = LineKind::Context;
-    int before = 0; ///< line number in the old text, from 1; 0 where it has none
-    int after = 0;  ///< line number in the new text, from 1; 0 where it has none
+    int before = 0; ///< line number in the old text, from 1; 0: it is added
+    int after = 0;  ///< line number in the new text, from 1; 0: it is removed
+
+    bool isContext() const { return before > 0 && after > 0; }
 };
 
 /// The lines from shortly before the first difference to shortly behind the last one.
@@ -117,19 +116,16 @@ std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines
     const std::span a = std::span(before.lines).subspan(first, before.lines.size() - first - last);
     const std::span b = std::span(after.lines).subspan(first, after.lines.size() - first - last);
     std::vector<ComparedLine> lines;
-    const auto add = [&](LineKind kind, size_t i, size_t j) {
-        lines.push_back({kind, kind == LineKind::Added ? 0 : int(i) + 1,
-                         kind == LineKind::Removed ? 0 : int(j) + 1});
-    };
+    const auto addContext = [&](size_t i, size_t j) { lines.push_back({int(i) + 1, int(j) + 1}); };
     for (size_t k = first - std::min<size_t>(first, kContextLines); k < first; ++k)
-        add(LineKind::Context, k, k);
+        addContext(k, k);
     size_t i = 0;
     size_t j = 0;
     const auto addChanges = [&](size_t endOfA, size_t endOfB) {
         for (; i < endOfA; ++i)
-            add(LineKind::Removed, first + i, 0);
+            lines.push_back({int(first + i) + 1, 0});
         for (; j < endOfB; ++j)
-            add(LineKind::Added, 0, first + j);
+            lines.push_back({0, int(first + j) + 1});
     };
     if (a.size() + b.size() <= kMaxComparedLines) {
         const auto [inA, inB] = sharedLines(a, b);
@@ -145,13 +141,13 @@ std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines
                 ++placeInB;
             } else {
                 addChanges(inA.places[placeInA++], inB.places[placeInB++]);
-                add(LineKind::Context, first + i++, first + j++);
+                addContext(first + i++, first + j++);
             }
         }
     }
     addChanges(a.size(), b.size());
     for (size_t k = 0; k < std::min<size_t>(last, kContextLines); ++k)
-        add(LineKind::Context, before.lines.size() - last + k, after.lines.size() - last + k);
+        addContext(before.lines.size() - last + k, after.lines.size() - last + k);
     return lines;
 }
 
@@ -162,7 +158,7 @@ std::vector<std::span<const ComparedLine>> hunksOf(std::span<const ComparedLine>
     size_t begin = 0;
     size_t end = 0; // of the last hunk
     for (size_t i = 0; i < lines.size(); ++i) {
-        if (lines[i].kind == LineKind::Context)
+        if (lines[i].isContext())
             continue;
         const size_t first = i - std::min<size_t>(i, kContextLines);
         if (hunks.empty() || first > end) {
@@ -227,9 +223,9 @@ void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines
     text.reserve(text.size() + old.size() + now.size() + std::ssize(hunk));
     for (const ComparedLine &line : hunk) {
         const QStringView removed = line.before > 0 ? old.next() : QStringView();
-        diff.added += line.kind == LineKind::Added ? 1 : 0;
-        diff.removed += line.kind == LineKind::Removed ? 1 : 0;
-        text += line.kind == LineKind::Context ? u' ' : line.kind == LineKind::Added ? u'+' : u'-';
+        diff.added += line.before == 0 ? 1 : 0;
+        diff.removed += line.after == 0 ? 1 : 0;
+        text += line.isContext() ? u' ' : line.before == 0 ? u'+' : u'-';
         text += line.after > 0 ? now.next() : removed; // context as it will be
         text += u'\n';
         if (before.endsOpen(line.before) || after.endsOpen(line.after))
