@@ -42,12 +42,10 @@ QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
 }
 
 /// Whether an edit of the launcher carries one of the flags that the start line would.
-bool carriesStartFlags(const FileEdits &file, const QList<StartFlag> &flags)
+bool carriesStartFlags(const FileEdits &file, const QStringList &flags)
 {
     return std::ranges::any_of(file.ops, [&flags](const EditOp &op) {
-        return op.verb == EditVerb::JavaOption &&
-               std::ranges::any_of(
-                   flags, [&op](const StartFlag &flag) { return op.at == u"-D"_s + flag.name; });
+        return op.verb == EditVerb::JavaOption && flags.contains(op.at.mid(2)); // behind -D
     });
 }
 
@@ -251,7 +249,7 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         });
         !known)
         return tl::unexpected(known.error());
-    const QList<StartFlag> flags = startFlags(m_profile, node.roles);
+    const QStringList flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
     if (const auto *snapshot = dynamic_cast<const Snapshot *>(&m_pack.pack())) {
@@ -286,8 +284,7 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
 }
 
 /// Edits one file and adds it to `node` if that changes it.
-Result<> PackChanges::changeFile(const FileEdits &file, const QList<StartFlag> &flags,
-                                 NodeChanges &node)
+Result<> PackChanges::changeFile(const FileEdits &file, const QStringList &flags, NodeChanges &node)
 {
     const Result<KnownFile *> found = known(file);
     if (!found)
@@ -354,7 +351,7 @@ QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterP
 {
     QList<NodeChanges> all;
     for (const NodePlan &node : plan.nodes) {
-        const QList<StartFlag> flags = startFlags(profile, node.roles);
+        const QStringList flags = startFlags(profile, node.roles);
         NodeChanges &changes = all.emplaceBack();
         changes.nodeId = node.id;
         if (flags.isEmpty())

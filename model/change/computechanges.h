@@ -14,7 +14,6 @@
 namespace das {
 
 struct FileEdits;
-struct StartFlag;
 
 /// What the nodes of a plan make of their packs. Work that a node shares with the one before it is
 /// done once, so ask one object for all of them, on one thread. It refers to what it is given.
@@ -38,7 +37,7 @@ private:
     };
 
     Result<NodeChanges> edited(const NodePlan &node);
-    Result<> changeFile(const FileEdits &file, const QList<StartFlag> &flags, NodeChanges &node);
+    Result<> changeFile(const FileEdits &file, const QStringList &flags, NodeChanges &node);
     Result<KnownFile *> known(const FileEdits &file);
 
     const ProductProfile &m_profile;

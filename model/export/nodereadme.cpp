@@ -137,8 +137,7 @@ QString hostsStep(const QByteArray &lines)
 /// flags).
 QString machineLearnerHint(const ProductProfile &profile, const NodePlan &node)
 {
-    const QList<StartFlag> flags = startFlags(profile, node.roles);
-    if (std::ranges::find(flags, u"disableMl"_s, &StartFlag::name) == flags.end())
+    if (!startFlags(profile, node.roles).contains(u"disableMl"_s))
         return {};
     return u"\nThe launcher ignores `-DdisableMl=true` with `start`. To turn the machine learner "
            u"off, "

@@ -195,8 +195,8 @@ Facts FactsOfNodes::of(const NodePlan &node) const
         textOf(facts.hold(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
     facts.flags[u"cluster.listsMembers"_s] = listsMembers(m_plan, node, m_names.members);
     QList<Texts> &flags = facts.lists[u"launcher.flags"_s];
-    for (const StartFlag &flag : startFlags(m_profile, node.roles))
-        flags.append({{u"item.name"_s, flag.name}, {u"item.value"_s, flag.value}});
+    for (const QString &flag : startFlags(m_profile, node.roles))
+        flags.append({{u"item.name"_s, flag}});
     // A pair names both; others leave themselves out.
     QList<Texts> &members = facts.lists[u"cluster.members"_s];
     for (qsizetype i = 0; i < m_members.size(); ++i) {

@@ -69,8 +69,8 @@ struct ProductTraits {
     bool dashboardOption = true;      ///< -dashboardNode works (facts: launcher, role options)
     bool machineLearner = false;      ///< -DdisableMl counts (facts: launcher, flags)
     bool taskServerCount = false;     ///< can hold the start (facts: clustering, task servers)
-    bool strictScript = false; ///< StrictModeWorkaround' one (facts: databases, mysql scripts)
-    bool hazelcastXml = false; ///< overrides axis2.xml (facts: clustering, hazelcast.xml)
+    bool strictScript = false;        ///< for strict servers too (facts: databases, mysql scripts)
+    bool hazelcastXml = false;        ///< overrides axis2.xml (facts: clustering, hazelcast.xml)
     /// Where a node's id may lie below the home, the present place first. It is written at the
     /// first start, and tells whose a part of the index is (facts: event store, node id). Empty:
     /// there is none.

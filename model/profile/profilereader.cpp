@@ -25,31 +25,24 @@ constexpr std::array kVerbs{
 const QStringList kOfPlaces{u"secret"_s, u"default"_s, u"trimmed"_s,
                             u"stock"_s,  u"issue"_s,   u"what"_s};
 
-/// An attribute of <traits>.
-template <typename Value>
-struct Trait {
-    QLatin1StringView name;
-    Value ProductTraits::*member;
-};
-template <typename Value>
-Trait(QLatin1StringView, Value ProductTraits::*) -> Trait<Value>;
+/// The attributes of <traits>.
 constexpr std::array kFlagTraits{
-    Trait{"analytics-file-system"_L1, &ProductTraits::analyticsFileSystem},
-    Trait{"write-optimized-store"_L1, &ProductTraits::writeOptimizedStore},
-    Trait{"dashboard-option"_L1, &ProductTraits::dashboardOption},
-    Trait{"machine-learner"_L1, &ProductTraits::machineLearner},
-    Trait{"task-server-count"_L1, &ProductTraits::taskServerCount},
-    Trait{"mysql57-script"_L1, &ProductTraits::strictScript},
-    Trait{"hazelcast-xml"_L1, &ProductTraits::hazelcastXml},
-    Trait{"ha-ports-follow-offset"_L1, &ProductTraits::haPortsFollowOffset},
-    Trait{"ha-persistence"_L1, &ProductTraits::haPersistence},
-    Trait{"executors-read-vault"_L1, &ProductTraits::executorsReadVault}};
+    Word{&ProductTraits::analyticsFileSystem, "analytics-file-system"_L1},
+    Word{&ProductTraits::writeOptimizedStore, "write-optimized-store"_L1},
+    Word{&ProductTraits::dashboardOption, "dashboard-option"_L1},
+    Word{&ProductTraits::machineLearner, "machine-learner"_L1},
+    Word{&ProductTraits::taskServerCount, "task-server-count"_L1},
+    Word{&ProductTraits::strictScript, "mysql57-script"_L1},
+    Word{&ProductTraits::hazelcastXml, "hazelcast-xml"_L1},
+    Word{&ProductTraits::haPortsFollowOffset, "ha-ports-follow-offset"_L1},
+    Word{&ProductTraits::haPersistence, "ha-persistence"_L1},
+    Word{&ProductTraits::executorsReadVault, "executors-read-vault"_L1}};
 constexpr std::array kTextTraits{
-    Trait{"heap-size"_L1, &ProductTraits::heapSize},
-    Trait{"spark-master"_L1, &ProductTraits::sparkMaster},
-    Trait{"single-mode"_L1, &ProductTraits::singleMode},
-    Trait{"user-data-source"_L1, &ProductTraits::userDataSource},
-    Trait{"registry-data-source"_L1, &ProductTraits::registryDataSource}};
+    Word{&ProductTraits::heapSize, "heap-size"_L1},
+    Word{&ProductTraits::sparkMaster, "spark-master"_L1},
+    Word{&ProductTraits::singleMode, "single-mode"_L1},
+    Word{&ProductTraits::userDataSource, "user-data-source"_L1},
+    Word{&ProductTraits::registryDataSource, "registry-data-source"_L1}};
 
 /// Reads one file, the profile or a part of it, into the profile.
 class Reader {
@@ -171,9 +164,9 @@ private:
     {
         QStringList names{u"port-offset"_s, u"node-id-files"_s};
         for (const auto &trait : kFlagTraits)
-            names.append(trait.name);
+            names.append(trait.word);
         for (const auto &trait : kTextTraits)
-            names.append(trait.name);
+            names.append(trait.word);
         const auto values =
             readAttributes(names, {u"statistics-in-vault"_s, u"cipher-tool"_s, u"needs-java8"_s});
         m_profile.traits.portOffset = toNumber(values[u"port-offset"_s]);
@@ -183,9 +176,9 @@ private:
         m_profile.traits.cipherTool =
             values[u"cipher-tool"_s].isEmpty() || toBool(values[u"cipher-tool"_s]);
         for (const auto &trait : kFlagTraits)
-            m_profile.traits.*trait.member = toBool(values[trait.name]);
+            m_profile.traits.*trait.value = toBool(values[trait.word]);
         for (const auto &trait : kTextTraits)
-            m_profile.traits.*trait.member = values[trait.name];
+            m_profile.traits.*trait.value = values[trait.word];
         m_xml.skipCurrentElement();
     }
 

@@ -26,27 +26,22 @@ bool isEverything(Roles roles)
 
 } // namespace
 
-QList<StartFlag> startFlags(const ProductProfile &profile, Roles roles)
+QStringList startFlags(const ProductProfile &profile, Roles roles)
 {
     if (isEverything(roles) || !roleOption(profile, roles).isEmpty())
         return {};
-    QList<StartFlag> flags;
-    const auto add = [&flags](const QString &name) { flags.append({name, u"true"_s}); };
-    if (!roles.testFlag(Role::Receiver)) {
-        add(u"disableEventSink"_s);
-        add(u"disableDataPurging"_s);
-    }
+    QStringList flags;
+    if (!roles.testFlag(Role::Receiver))
+        flags += {u"disableEventSink"_s, u"disableDataPurging"_s};
     if (!roles.testFlag(Role::Indexer))
-        add(u"disableIndexing"_s);
-    if (roles.testFlag(Role::Analyzer)) {
-        add(u"enableAnalyticsStats"_s);
-    } else {
-        add(u"disableAnalyticsEngine"_s);
-        add(u"disableAnalyticsExecution"_s);
-        add(u"disableAnalyticsSparkCtx"_s);
-    }
+        flags.append(u"disableIndexing"_s);
+    if (roles.testFlag(Role::Analyzer))
+        flags.append(u"enableAnalyticsStats"_s);
+    else
+        flags += {u"disableAnalyticsEngine"_s, u"disableAnalyticsExecution"_s,
+                  u"disableAnalyticsSparkCtx"_s};
     if (profile.traits.machineLearner)
-        add(u"disableMl"_s);
+        flags.append(u"disableMl"_s);
     return flags;
 }
 
@@ -68,8 +63,8 @@ QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
         return {option};
     QStringList options;
     if (!flagsInLauncher) {
-        for (const StartFlag &flag : startFlags(profile, node.roles))
-            options.append(u"-D"_s + flag.name + u'=' + flag.value);
+        for (const QString &flag : startFlags(profile, node.roles))
+            options.append(u"-D"_s + flag + u"=true"_s);
     }
     return options;
 }

@@ -4,17 +4,10 @@
 
 namespace das {
 
-/// A system property of the start line, "-Dname=value".
-struct StartFlag {
-    QString name;
-    QString value;
-
-    bool operator==(const StartFlag &) const = default;
-};
-
-/// The effective set of flags of a node with these roles (facts: launcher, flags), without those
-/// that a profile option of the launcher covers; empty where an option or a plain start does it.
-QList<StartFlag> startFlags(const ProductProfile &profile, Roles roles);
+/// The system properties that are true on a node with these roles (facts: launcher, flags), without
+/// those that a profile option of the launcher covers; empty where an option or a plain start does
+/// it.
+QStringList startFlags(const ProductProfile &profile, Roles roles);
 
 /// Whether Spark binds to the address in SPARK_LOCAL_IP: from analytics 1.2.7 on, which brought the
 /// write-optimised store too.
