@@ -19,30 +19,11 @@ namespace {
 /// A plan is five levels deep; a file that goes deeper than this is not one.
 constexpr std::size_t kMaxDepth = 64;
 
-/// Counts lines while the parser moves forward.
-class LineCounter {
-public:
-    explicit LineCounter(QByteArrayView bytes) : m_bytes(bytes) {}
-
-    int lineAt(std::size_t offset)
-    {
-        const qsizetype end = std::min(qsizetype(offset), m_bytes.size());
-        m_line += int(std::count(m_bytes.begin() + m_counted, m_bytes.begin() + end, '\n'));
-        m_counted = end;
-        return m_line;
-    }
-
-private:
-    QByteArrayView m_bytes;
-    qsizetype m_counted = 0;
-    int m_line = 1;
-};
-
 /// Builds the tree out of RapidJSON's events; returning false stops the parser.
 class TreeBuilder {
 public:
     TreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)
-        : m_lines(bytes),
+        : m_bytes(bytes),
           m_stream(stream)
     {
     }
@@ -98,7 +79,13 @@ public:
 
 private:
     /// The parser stands just behind the token, which never holds a line break.
-    int line() { return m_lines.lineAt(m_stream.Tell()); }
+    int line()
+    {
+        const qsizetype end = std::min(qsizetype(m_stream.Tell()), m_bytes.size());
+        m_line += int(std::count(m_bytes.begin() + m_counted, m_bytes.begin() + end, '\n'));
+        m_counted = end;
+        return m_line;
+    }
 
     JsonNode *place(JsonNode node)
     {
@@ -136,7 +123,9 @@ private:
         return true;
     }
 
-    LineCounter m_lines;
+    QByteArrayView m_bytes;
+    qsizetype m_counted = 0; ///< bytes before m_line
+    int m_line = 1;
     const rapidjson::MemoryStream &m_stream;
     JsonNode m_root;
     /// The path to where the parser is. Only the last one grows, so the pointers stay good.
@@ -199,8 +188,8 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
     if (bytes.startsWith("\xEF\xBB\xBF"))
         bytes = bytes.sliced(3);
     const auto broken = [bytes, &file](const QString &reason, std::size_t offset) {
-        return fail(Text::tr("not valid JSON: %1").arg(reason), file,
-                    LineCounter(bytes).lineAt(offset));
+        const QByteArrayView before = bytes.first(std::min(qsizetype(offset), bytes.size()));
+        return fail(Text::tr("not valid JSON: %1").arg(reason), file, int(before.count('\n')) + 1);
     };
     // RapidJSON takes a NUL for the end of its input.
     if (const qsizetype nul = bytes.indexOf('\0'); nul >= 0)

@@ -21,22 +21,14 @@ QString below(const QString &path, const QString &key)
     return path.isEmpty() ? key : path + u'/' + key;
 }
 
-/// Reads one plan. Keeps the first error; from then on every read gives an empty value.
-class PlanReader {
-public:
-    explicit PlanReader(QString file) : m_file(std::move(file)) {}
+/// The first error of a plan; from then on every read gives an empty value.
+using FirstError = std::optional<Error>;
 
-    void refuse(const QString &path, int line, const QString &reason)
-    {
-        if (!m_error)
-            m_error = Error{path.isEmpty() ? reason : path + u": "_s + reason, m_file, line};
-    }
-    const std::optional<Error> &error() const { return m_error; }
-
-private:
-    QString m_file;
-    std::optional<Error> m_error;
-};
+void refuseAt(FirstError &error, const QString &path, int line, const QString &reason)
+{
+    if (!error)
+        error = Error{path.isEmpty() ? reason : path + u": "_s + reason, {}, line};
+}
 
 /// Rules compare each node with each; this many take seconds.
 constexpr std::size_t kMaxNodes = 5000;
@@ -44,14 +36,14 @@ constexpr std::size_t kMaxNodes = 5000;
 /// Reads the members of one object of the plan; what no field asks for is unknown.
 class ObjectReader {
 public:
-    ObjectReader(PlanReader &reader, const JsonNode &node, QString path)
-        : m_reader(reader),
+    ObjectReader(FirstError &error, const JsonNode &node, QString path)
+        : m_error(error),
           m_path(std::move(path)),
           m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
           m_line(node.line)
     {
         if (m_object == nullptr)
-            m_reader.refuse(m_path, m_line, Text::tr("must be a JSON object: {...}"));
+            refuseAt(m_error, m_path, m_line, Text::tr("must be a JSON object: {...}"));
     }
 
     /// The value of a key, of the type of `like`, and one of `words` if there are any. Invalid if
@@ -101,7 +93,7 @@ public:
         const JsonNode *node = find(key, Presence::Optional);
         if (node == nullptr)
             return;
-        ObjectReader in(m_reader, *node, below(m_path, key));
+        ObjectReader in(m_error, *node, below(m_path, key));
         for (const JsonMember &entry : node->members)
             entries.append({entry.key, in.textOf(entry.key, entry.value)});
     }
@@ -120,7 +112,7 @@ public:
         const JsonNode *node = find(key, Presence::Required);
         if (node == nullptr)
             return;
-        const ObjectReader in(m_reader, *node, path(key));
+        const ObjectReader in(m_error, *node, path(key));
         if (node->members.empty())
             refuse(key, *node, Text::tr("must contain at least one"));
         else
@@ -130,7 +122,7 @@ public:
             if (!plain.match(entry.key).hasMatch())
                 refuse(key, *node,
                        Text::tr("use only letters, digits, - and _, not \"%1\"").arg(entry.key));
-            ObjectReader of(m_reader, entry.value, below(path(key), entry.key));
+            ObjectReader of(m_error, entry.value, below(path(key), entry.key));
             Part &part = parts.emplaceBack();
             part.name = entry.key;
             visitPart(of, part);
@@ -145,7 +137,7 @@ public:
             refuse(key, nodes[kMaxNodes],
                    Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
         for (const JsonNode &node : nodes) {
-            ObjectReader in(m_reader, node, below(path(key), QString::number(parts.size())));
+            ObjectReader in(m_error, node, below(path(key), QString::number(parts.size())));
             visitPart(in, parts.emplaceBack());
             parts.last().unknown = in.unknown();
         }
@@ -163,7 +155,7 @@ public:
 
     void refuse(const QString &key, const JsonNode &node, const QString &reason)
     {
-        m_reader.refuse(path(key), node.line, reason);
+        refuseAt(m_error, path(key), node.line, reason);
     }
 
 private:
@@ -182,7 +174,7 @@ private:
             return nullptr;
         const JsonMember *entry = m_object->member(key);
         if (entry == nullptr && presence == Presence::Required)
-            m_reader.refuse(path(key), m_line, Text::tr("is missing"));
+            refuseAt(m_error, path(key), m_line, Text::tr("is missing"));
         return entry == nullptr ? nullptr : &entry->value;
     }
     QString textOf(const QString &key, const JsonNode &node)
@@ -224,12 +216,12 @@ private:
         const JsonNode *node = find(key, presence);
         if (node == nullptr && presence != Presence::Required)
             return;
-        ObjectReader in(m_reader, node == nullptr ? empty : *node, path(key));
+        ObjectReader in(m_error, node == nullptr ? empty : *node, path(key));
         fields(in, part);
         part.unknown = in.unknown();
     }
 
-    PlanReader &m_reader;
+    FirstError &m_error;
     QString m_path;
     const JsonNode *m_object;
     int m_line;
@@ -238,24 +230,24 @@ private:
 
 /// Keys that stand twice would lose a value; keys of passwords must not be there at all. In
 /// `hosts` the keys are names that the user chose, and validate() tells of double ones.
-void checkKeys(PlanReader &reader, const JsonNode &node, const QString &path)
+void checkKeys(FirstError &error, const JsonNode &node, const QString &path)
 {
     QSet<QString> seen;
     for (const JsonMember &entry : node.members) {
         const QString at = below(path, entry.key);
         if (seen.contains(entry.key))
-            reader.refuse(at, entry.line, Text::tr("duplicate key"));
+            refuseAt(error, at, entry.line, Text::tr("duplicate key"));
         seen.insert(entry.key);
         if (entry.key.contains("password"_L1, Qt::CaseInsensitive))
-            reader.refuse(
-                at, entry.line,
+            refuseAt(
+                error, at, entry.line,
                 Text::tr(
                     "a plan cannot contain a password; use --secrets FILE or the environment"));
         if (at != "hosts"_L1)
-            checkKeys(reader, entry.value, at);
+            checkKeys(error, entry.value, at);
     }
     for (std::size_t i = 0; i < node.items.size(); ++i)
-        checkKeys(reader, node.items[i], below(path, QString::number(i)));
+        checkKeys(error, node.items[i], below(path, QString::number(i)));
 }
 
 /// The version of the file.
@@ -304,7 +296,7 @@ void readVersion1(ObjectReader &root, ClusterPlan &plan)
 }
 
 /// A database on a connection that is not there would lie on another server without a word.
-void checkConnections(PlanReader &reader, const JsonNode &tree, const ClusterPlan &plan)
+void checkConnections(FirstError &error, const JsonNode &tree, const ClusterPlan &plan)
 {
     const JsonMember *databases = tree.member(u"databases"_s);
     for (const JsonMember &purpose :
@@ -314,14 +306,14 @@ void checkConnections(PlanReader &reader, const JsonNode &tree, const ClusterPla
         for (const DatabaseConnection &connection : plan.connections)
             known.append(connection.name);
         if (named != nullptr && !named->value.text.isEmpty() && !known.contains(named->value.text))
-            reader.refuse(u"databases/%1/connection"_s.arg(purpose.key), named->value.line,
-                          Text::tr("\"%1\" is not valid; use %2")
-                              .arg(named->value.text, known.join(u", "_s)));
+            refuseAt(error, u"databases/%1/connection"_s.arg(purpose.key), named->value.line,
+                     Text::tr("\"%1\" is not valid; use %2")
+                         .arg(named->value.text, known.join(u", "_s)));
     }
 }
 
 /// Texts that only one form of has a meaning to the products (facts: files, values).
-void checkForms(PlanReader &reader, const JsonNode &tree)
+void checkForms(FirstError &error, const JsonNode &tree)
 {
     struct Form {
         QLatin1StringView part;
@@ -338,9 +330,9 @@ void checkForms(PlanReader &reader, const JsonNode &tree)
         const JsonMember *part = tree.member(QString(form.part));
         const JsonMember *value = part == nullptr ? nullptr : part->value.member(QString(form.key));
         if (value != nullptr && !form.fits(value->value.text))
-            reader.refuse(below(form.part, form.key), value->value.line,
-                          Text::tr("\"%1\" is not valid; use %2")
-                              .arg(value->value.text, u'"' + form.example + u'"'));
+            refuseAt(error, below(form.part, form.key), value->value.line,
+                     Text::tr("\"%1\" is not valid; use %2")
+                         .arg(value->value.text, u'"' + form.example + u'"'));
     }
 }
 
@@ -351,9 +343,9 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     const Result<JsonNode> tree = parseJson(json, file);
     if (!tree)
         return tl::unexpected(tree.error());
-    PlanReader reader(file);
-    checkKeys(reader, *tree, {});
-    ObjectReader root(reader, *tree, {});
+    FirstError error;
+    checkKeys(error, *tree, {});
+    ObjectReader root(error, *tree, {});
     const int version = readFormat(root, *tree);
     ClusterPlan plan;
     root.object("eventStore"_L1, plan.eventStore); // which databases must be there depends on it
@@ -362,12 +354,12 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     else
         visitPart(root, plan);
     if (version > 1) {
-        checkConnections(reader, *tree, plan);
-        checkForms(reader, *tree);
+        checkConnections(error, *tree, plan);
+        checkForms(error, *tree);
     }
     plan.unknown = root.unknown();
-    if (reader.error())
-        return tl::unexpected(*reader.error());
+    if (error)
+        return fail(error->message, file, error->line);
     return plan;
 }
 

@@ -8,41 +8,45 @@ namespace das {
 
 namespace {
 
-struct SampleNode {
-    QString id;
-    Roles roles;
-    QString ip;
-};
+NodePlan newNode(const QString &id, Roles roles, const QString &ip)
+{
+    NodePlan node;
+    node.id = id;
+    node.roles = roles;
+    node.ip = ip;
+    return node;
+}
 
 /// The seven nodes of the guide, with the addresses of its member list.
-QList<SampleNode> fullyDistributedNodes()
+QList<NodePlan> fullyDistributedNodes()
 {
-    return {{u"receiver1"_s, Role::Receiver, u"192.168.48.205"_s},
-            {u"receiver2"_s, Role::Receiver, u"192.168.48.21"_s},
-            {u"analyzer1"_s, Role::Analyzer, u"192.168.48.22"_s},
-            {u"analyzer2"_s, Role::Analyzer, u"192.168.48.23"_s},
-            {u"indexer1"_s, Role::Indexer, u"192.168.48.24"_s},
-            {u"indexer2"_s, Role::Indexer, u"192.168.48.25"_s},
-            {u"dashboard"_s, Role::Dashboard, u"192.168.48.26"_s}};
+    return {newNode(u"receiver1"_s, Role::Receiver, u"192.168.48.205"_s),
+            newNode(u"receiver2"_s, Role::Receiver, u"192.168.48.21"_s),
+            newNode(u"analyzer1"_s, Role::Analyzer, u"192.168.48.22"_s),
+            newNode(u"analyzer2"_s, Role::Analyzer, u"192.168.48.23"_s),
+            newNode(u"indexer1"_s, Role::Indexer, u"192.168.48.24"_s),
+            newNode(u"indexer2"_s, Role::Indexer, u"192.168.48.25"_s),
+            newNode(u"dashboard"_s, Role::Dashboard, u"192.168.48.26"_s)};
 }
 
-QList<SampleNode> minimumHaNodes()
+QList<NodePlan> minimumHaNodes()
 {
     const Roles all = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
-    return {{u"node1"_s, all, u"172.18.1.217"_s}, {u"node2"_s, all, u"172.18.1.218"_s}};
+    return {newNode(u"node1"_s, all, u"172.18.1.217"_s),
+            newNode(u"node2"_s, all, u"172.18.1.218"_s)};
 }
 
-QList<SampleNode> customNodes()
+QList<NodePlan> customNodes()
 {
     const Roles intake = Role::Receiver | Role::Indexer;
     const Roles evaluation = Role::Analyzer | Role::Dashboard;
-    return {{u"intake1"_s, intake, u"192.168.48.21"_s},
-            {u"intake2"_s, intake, u"192.168.48.22"_s},
-            {u"evaluation1"_s, evaluation, u"192.168.48.23"_s},
-            {u"evaluation2"_s, evaluation, u"192.168.48.24"_s}};
+    return {newNode(u"intake1"_s, intake, u"192.168.48.21"_s),
+            newNode(u"intake2"_s, intake, u"192.168.48.22"_s),
+            newNode(u"evaluation1"_s, evaluation, u"192.168.48.23"_s),
+            newNode(u"evaluation2"_s, evaluation, u"192.168.48.24"_s)};
 }
 
-QList<SampleNode> sampleNodes(Pattern pattern)
+QList<NodePlan> sampleNodes(Pattern pattern)
 {
     switch (pattern) {
     case Pattern::FullyDistributed:
@@ -67,19 +71,15 @@ bool isAnalyticsServer(const QString &productId)
 }
 
 /// The node's values follow its id, as in the guide.
-NodePlan nodePlan(const SampleNode &sample, const QString &productId)
+NodePlan completed(NodePlan node, const QString &productId)
 {
     const QString prefix = productKey(productId);
-    NodePlan node;
-    node.id = sample.id;
-    node.roles = sample.roles;
-    node.ip = sample.ip;
     // That of the pack (facts: ports, port offset).
     node.portOffset = isAnalyticsServer(productId) ? 0 : 1;
-    node.hostName = prefix + u".qa.wso2."_s + sample.id;
+    node.hostName = prefix + u".qa.wso2."_s + node.id;
     node.managementHostName = u"mgt."_s + node.hostName;
-    node.database = prefix + sample.id;
-    node.home = u"/home/"_s + sample.id + u'/' + productId;
+    node.database = prefix + node.id;
+    node.home = u"/home/"_s + node.id + u'/' + productId;
     return node;
 }
 
@@ -129,8 +129,8 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
     }
     addDatabases(plan);
     plan.registry.configPath = usualConfigPath(productId);
-    for (const SampleNode &node : sampleNodes(pattern))
-        plan.nodes.append(nodePlan(node, productId));
+    for (const NodePlan &node : sampleNodes(pattern))
+        plan.nodes.append(completed(node, productId));
     plan.deploymentSync.kind = SyncKind::Svn;
     plan.deploymentSync.url =
         u"http://svn.example.com/svn/"_s + (isAnalyticsServer(productId)
