@@ -296,8 +296,7 @@ bool usesMariaDbDriver(const Server &at)
 void driverMariaDb(const Server &at)
 {
     const JarSurvey jar = at.driver();
-    if (!usesMariaDbDriver(at) ||
-        !mariaDbDriverNeeds(jar.version, at.connection.urlOptions).isUnsupportedProduct)
+    if (!usesMariaDbDriver(at) || !isUnsupportedMariaDbDriver(jar.version))
         return;
     at.add("driverJar"_L1, Text::tr("%1 is not supported").arg(jar.name()),
            jar.version.majorVersion() >= 4
@@ -315,7 +314,7 @@ void mariaDbOptions(const Server &at)
     if (!usesMariaDbDriver(at))
         return;
     const QStringList missing =
-        mariaDbDriverNeeds(at.driver().version, at.connection.urlOptions).options;
+        missingMariaDbOptions(at.driver().version, at.connection.urlOptions);
     if (missing.isEmpty())
         return;
     at.add(

@@ -59,7 +59,7 @@ bool isNodeId(const QString &id)
 }
 
 /// `wish`, or with a number behind it, so that no other node has it.
-QString freeId(const ClusterPlan &plan, qsizetype index, const QString &tlsMode)
+QString freeId(const ClusterPlan &plan, qsizetype index, const QString &wish)
 {
     const auto isTaken = [&plan, index](const QString &id) {
         for (qsizetype i = 0; i < plan.nodes.size(); ++i)
@@ -67,9 +67,9 @@ QString freeId(const ClusterPlan &plan, qsizetype index, const QString &tlsMode)
                 return true;
         return false;
     };
-    QString id = tlsMode;
+    QString id = wish;
     for (int number = 2; isTaken(id); ++number)
-        id = tlsMode.left(60) + QString::number(number);
+        id = wish.left(60) + QString::number(number);
     return id;
 }
 
@@ -79,10 +79,10 @@ void idInvalid(const ClusterPlan &plan, qsizetype index, Issues &issues)
     if (isNodeId(id))
         return;
     static const QRegularExpression notAllowed(u"[^A-Za-z0-9._-]+|\\A[._-]+"_s);
-    QString tlsMode = QString(id).remove(notAllowed).left(64);
-    if (!isNodeId(tlsMode))
-        tlsMode = u"node"_s + QString::number(index + 1);
-    const QString instead = freeId(plan, index, tlsMode);
+    QString wish = QString(id).remove(notAllowed).left(64);
+    if (!isNodeId(wish))
+        wish = u"node"_s + QString::number(index + 1);
+    const QString instead = freeId(plan, index, wish);
     const auto rename = [index, id, instead](ClusterPlan &changed) {
         if (index >= changed.nodes.size())
             return;

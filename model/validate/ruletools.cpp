@@ -136,15 +136,20 @@ QString withoutUrlOption(const QString &urlOptions, const QString &name)
     return options.join(u'&');
 }
 
-// It reports a database for which analytics has no settings, and from 3 on does not take
-// jdbc:mysql.
-MariaDbDriverNeeds mariaDbDriverNeeds(const QVersionNumber &version, const QString &urlOptions)
+bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
 {
     const auto isFrom = [&version](const QVersionNumber &from, const QVersionNumber &until) {
         return version >= from && version < until;
     };
-    if (isFrom({1, 8}, {2, 0}) || isFrom({2, 4, 0}, {2, 4, 4}) || version.majorVersion() >= 4)
-        return {true, {}};
+    return isFrom({1, 8}, {2, 0}) || isFrom({2, 4, 0}, {2, 4, 4}) || version.majorVersion() >= 4;
+}
+
+// It reports a database for which analytics has no settings, and from 3 on does not take
+// jdbc:mysql.
+QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions)
+{
+    if (isUnsupportedMariaDbDriver(version))
+        return {};
     QStringList needed;
     if (version.isNull() || version >= QVersionNumber(3, 0))
         needed.append(u"permitMysqlScheme=true"_s);
@@ -153,7 +158,7 @@ MariaDbDriverNeeds mariaDbDriverNeeds(const QVersionNumber &version, const QStri
     const QStringList given = urlOptions.split(u'&');
     needed.removeIf(
         [&given](const QString &option) { return given.contains(option, Qt::CaseInsensitive); });
-    return {false, needed};
+    return needed;
 }
 
 } // namespace das

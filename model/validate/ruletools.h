@@ -46,12 +46,11 @@ bool hasWideRecords(const ProductProfile &profile);
 QString urlOption(const QString &urlOptions, const QString &name);
 /// The options without that one.
 QString withoutUrlOption(const QString &urlOptions, const QString &name);
-/// What MariaDB Connector/J lacks to serve the products, as seen with 1.5.9 to 4.0.0.
-struct MariaDbDriverNeeds {
-    bool isUnsupportedProduct = false; ///< no option helps this version
-    QStringList options;               ///< that the URLs lack, as "key=value"
-};
-MariaDbDriverNeeds mariaDbDriverNeeds(const QVersionNumber &version, const QString &urlOptions);
+/// Whether no option makes this version of MariaDB Connector/J serve the products, as seen
+/// with 1.5.9 to 4.0.0.
+bool isUnsupportedMariaDbDriver(const QVersionNumber &version);
+/// The options that it needs and the URLs lack, as "key=value"; none where none helps.
+QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions);
 /// As the guides call Spark's link to the installation folder.
 inline constexpr QLatin1StringView kUsualLink{"/home/das_symlink"};
 /// Whether these nodes, as far as they have one, have more than one path of an installation folder.

@@ -14,14 +14,14 @@ const QLatin1StringView kNewClass{"com.mysql.cj.jdbc.Driver"};
 
 CheckResult mariaDbDriverVerdict(const JarSurvey &jar, const QString &urlOptions)
 {
-    const MariaDbDriverNeeds needs = mariaDbDriverNeeds(jar.version, urlOptions);
-    if (needs.isUnsupportedProduct)
+    if (isUnsupportedMariaDbDriver(jar.version))
         return {ProbeStatus::Failed, Text::tr("%1 is not supported").arg(jar.name()),
                 Text::tr("Use MySQL Connector/J 5.1.49, which also supports MariaDB")};
-    if (!needs.options.isEmpty())
+    if (const QStringList missing = missingMariaDbOptions(jar.version, urlOptions);
+        !missing.isEmpty())
         return {ProbeStatus::Failed, Text::tr("MariaDB Connector/J requires URL parameters"),
                 Text::tr("Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49")
-                    .arg(needs.options.join(u'&'))};
+                    .arg(missing.join(u'&'))};
     return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
 }
 
