@@ -40,21 +40,19 @@ Result<FilesByNode> givenLogs(const QStringList &values, const ClusterWork &work
 }
 
 /// What the log of a node tells, or why there is none; one that cannot be read leaves ExitFailure.
-NodeLogResult evidenceOf(const NodePlan &node, const ProductProfile &profile,
-                         const QStringList &given, CommandContext &context)
+Result<LogFacts> evidenceOf(const NodePlan &node, const ProductProfile &profile,
+                            const QStringList &given, CommandContext &context)
 {
     if (given.isEmpty() && node.home.isEmpty())
-        return {node.id, std::nullopt, noLogText({})};
+        return fail(noLogText({}));
     const QString current = homeLogOf(profile, node);
     const QStringList files = given.isEmpty() ? logFilesOf(current) : given;
     if (files.isEmpty())
-        return {node.id, std::nullopt, noLogText(current)};
+        return fail(noLogText(current));
     Result<LogFacts> facts = readLog(files);
-    if (!facts) {
+    if (!facts)
         context.exitCode = ExitFailure;
-        return {node.id, std::nullopt, facts.error().text()};
-    }
-    return {node.id, std::move(*facts), {}};
+    return facts;
 }
 
 /// With the line of the log that shows it.
@@ -103,13 +101,13 @@ void runVerify(CommandContext &context)
     if (!given)
         return context.stop(ExitUsage, given.error());
 
-    QList<NodeLogResult> nodes;
+    QList<Result<LogFacts>> nodes;
     for (const NodePlan &node : work->plan.nodes)
         nodes.append(evidenceOf(node, *work->profile, given->value(node.id), context));
     const QList<NodeVerdict> verdicts = judgeCluster(*work->profile, work->plan, nodes);
     report(verdicts, context);
 
-    const auto hasLog = [](const NodeLogResult &node) { return node.facts.has_value(); };
+    const auto hasLog = [](const Result<LogFacts> &node) { return node.has_value(); };
     if (std::ranges::none_of(nodes, hasLog))
         context.exitCode = ExitFailure;
     if (context.exitCode == ExitDone && !std::ranges::all_of(verdicts, &NodeVerdict::isFine))

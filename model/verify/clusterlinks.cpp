@@ -18,7 +18,7 @@ std::pair<qsizetype, qsizetype> pairOf(qsizetype a, qsizetype b)
 
 } // namespace
 
-ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<NodeLogResult> &nodes)
+ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes)
     : m_nodes(nodes),
       m_words(nodes.size())
 {
@@ -54,9 +54,9 @@ const LogMember *ClusterLinks::joining(qsizetype a, qsizetype b) const
 QList<LogMember> ClusterLinks::strangers(qsizetype a) const
 {
     QList<LogMember> found;
-    if (!m_nodes[a].facts)
+    if (!m_nodes[a])
         return found;
-    for (const LogMember &member : m_nodes[a].facts->members) {
+    for (const LogMember &member : m_nodes[a]->members) {
         if (member.isIn && nodeAt(member.address) < 0 && nodeAt(member.name) < 0)
             found.append(member);
     }
@@ -72,8 +72,8 @@ void ClusterLinks::nameNodes(const ClusterPlan &plan)
 {
     // Where a node really listens counts more than where another was to.
     for (qsizetype i = 0; i < m_nodes.size(); ++i) {
-        if (m_nodes[i].facts && m_nodes[i].facts->localMember.isKnown())
-            m_addresses.insert(m_nodes[i].facts->localMember.value, i);
+        if (m_nodes[i] && m_nodes[i]->localMember.isKnown())
+            m_addresses.insert(m_nodes[i]->localMember.value, i);
     }
     for (qsizetype i = 0; i < m_nodes.size(); ++i) {
         const QString planned = endpoint(plan.nodes[i].ip, plan.nodes[i].port);
@@ -84,9 +84,9 @@ void ClusterLinks::nameNodes(const ClusterPlan &plan)
 
 void ClusterLinks::readMembers(qsizetype a)
 {
-    if (!m_nodes[a].facts)
+    if (!m_nodes[a])
         return;
-    for (const LogMember &member : m_nodes[a].facts->members) {
+    for (const LogMember &member : m_nodes[a]->members) {
         const qsizetype byAddress = nodeAt(member.address);
         const qsizetype b = byAddress >= 0 ? byAddress : nodeAt(member.name);
         if (b < 0 || b == a)
@@ -103,15 +103,15 @@ void ClusterLinks::pairByMessages()
 {
     QHash<QString, qsizetype> senders;
     for (qsizetype a = 0; a < m_nodes.size(); ++a) {
-        if (!m_nodes[a].facts)
+        if (!m_nodes[a])
             continue;
-        for (const QString &id : m_nodes[a].facts->told)
+        for (const QString &id : m_nodes[a]->told)
             senders.insert(id, a);
     }
     for (qsizetype b = 0; b < m_nodes.size() && !senders.isEmpty(); ++b) {
-        if (!m_nodes[b].facts)
+        if (!m_nodes[b])
             continue;
-        for (const QString &id : m_nodes[b].facts->heard) {
+        for (const QString &id : m_nodes[b]->heard) {
             if (const qsizetype a = senders.value(id, b); a != b)
                 m_messaged.insert(pairOf(a, b));
         }
@@ -120,7 +120,7 @@ void ClusterLinks::pairByMessages()
 
 bool ClusterLinks::isGone(qsizetype a) const
 {
-    if (m_nodes[a].facts && m_nodes[a].facts->stopped.isKnown())
+    if (m_nodes[a] && m_nodes[a]->stopped.isKnown())
         return true;
     for (qsizetype b = 0; b < m_nodes.size(); ++b) {
         // In a split both say that the other left; of a node that died only one can.
@@ -152,9 +152,9 @@ void ClusterLinks::joinClusters()
 const LogMember *ClusterLinks::wordOf(qsizetype a, qsizetype b) const
 {
     const LogMember *word = m_words[a].value(b, nullptr);
-    if (word == nullptr || !m_nodes[b].facts)
+    if (word == nullptr || !m_nodes[b])
         return word;
-    const LogFacts &other = *m_nodes[b].facts;
+    const LogFacts &other = *m_nodes[b];
     const bool isOtherRun = other.localId.isKnown() && other.localId.value != word->id;
     return isOtherRun && word->fact.time < other.run.time ? nullptr : word;
 }

@@ -1,23 +1,16 @@
 #pragma once
 
 #include "plan/clusterplan.h"
+#include "support/result.h"
 #include "verify/logfacts.h"
 
 #include <QHash>
 #include <QList>
 #include <QSet>
 
-#include <optional>
 #include <utility>
 
 namespace das {
-
-/// A node's log, or why there is none.
-struct NodeLogResult {
-    QString node;
-    std::optional<LogFacts> facts;
-    QString problem; ///< filled where there are no facts
-};
 
 /// Which nodes are in one cluster, as all logs together tell. A node logs only those that join once
 /// it has started (facts: logs, members), and of two that start together neither logs the other:
@@ -25,7 +18,7 @@ struct NodeLogResult {
 /// Keeps references to its arguments.
 class ClusterLinks {
 public:
-    ClusterLinks(const ClusterPlan &plan, const QList<NodeLogResult> &nodes);
+    ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes);
 
     bool areJoined(qsizetype a, qsizetype b) const;
     /// The line in the log of `a` that says that `b` left and that nothing has overtaken; nullptr
@@ -36,7 +29,7 @@ public:
     /// Members in the log of `a` that are no nodes of the plan.
     QList<LogMember> strangers(qsizetype a) const;
     /// Whether the node runs, as far as its own log and those of the others tell.
-    bool isLive(qsizetype a) const { return m_nodes[a].facts && m_clusters[a] >= 0; }
+    bool isLive(qsizetype a) const { return m_nodes[a] && m_clusters[a] >= 0; }
     /// The node with this "address:port"; -1 if there is none.
     qsizetype nodeAt(const QString &address) const;
 
@@ -48,7 +41,7 @@ private:
     void joinClusters();
     const LogMember *wordOf(qsizetype a, qsizetype b) const;
 
-    const QList<NodeLogResult> &m_nodes;
+    const QList<Result<LogFacts>> &m_nodes;
     QHash<QString, qsizetype> m_addresses;
     QList<QHash<qsizetype, const LogMember *>> m_words; ///< by node: the last about each other
     QSet<std::pair<qsizetype, qsizetype>> m_messaged;

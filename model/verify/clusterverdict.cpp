@@ -67,7 +67,7 @@ QString stateOf(const VerdictInput &c)
 }
 
 NodeVerdict judge(const ProductProfile &profile, const ClusterPlan &plan,
-                  const QList<NodeLogResult> &nodes, const ClusterLinks &links, qsizetype index)
+                  const QList<Result<LogFacts>> &nodes, const ClusterLinks &links, qsizetype index)
 {
     NodeVerdict verdict;
     VerdictInput c{profile, plan, nodes, links, verdict.issues, index};
@@ -95,7 +95,7 @@ NodeVerdict judge(const ProductProfile &profile, const ClusterPlan &plan,
 const LogFacts &VerdictInput::facts() const
 {
     static const LogFacts none;
-    return nodes[index].facts ? *nodes[index].facts : none;
+    return nodes[index] ? *nodes[index] : none;
 }
 
 QStringList VerdictInput::others(const std::function<bool(const VerdictInput &)> &isSo) const
@@ -124,7 +124,7 @@ bool NodeVerdict::isFine() const
 }
 
 QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<NodeLogResult> &nodes)
+                                const QList<Result<LogFacts>> &nodes)
 {
     Q_ASSERT(nodes.size() == plan.nodes.size());
     const ClusterLinks links(plan, nodes);

@@ -22,9 +22,9 @@ struct NodeVerdict {
 };
 
 /// Judges all logs together, one verdict for each node in the order of the plan. `nodes` are in
-/// that order too.
+/// that order too: what its log tells, or why it has none.
 QList<NodeVerdict> judgeCluster(const ProductProfile &profile, const ClusterPlan &plan,
-                                const QList<NodeLogResult> &nodes);
+                                const QList<Result<LogFacts>> &nodes);
 
 /// The ids of all issues but the known errors', for tests.
 QStringList verdictIds();

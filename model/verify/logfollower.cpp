@@ -8,18 +8,17 @@ bool LogFollower::read(const ReadProgress &readProgress)
     const bool isAsBefore = m_open && files == m_files;
     m_files = files;
     if (files.isEmpty())
-        return giveUp(noLogText(m_file));
+        return giveUp({noLogText(m_file)});
     Result<FileGrowth> growth = FileGrowth::Replaced;
     if (isAsBefore)
         growth = m_open->readOn(readProgress);
     if (growth == FileGrowth::Replaced)
         growth = readAll(files, readProgress);
     if (!growth)
-        return giveUp(growth.error().text());
+        return giveUp(growth.error());
     if (*growth == FileGrowth::None)
         return false;
     m_facts = m_open->facts();
-    m_problem.clear();
     return true;
 }
 
@@ -32,12 +31,11 @@ Result<FileGrowth> LogFollower::readAll(const QStringList &files, const ReadProg
     return FileGrowth::Grown;
 }
 
-bool LogFollower::giveUp(const QString &problem)
+bool LogFollower::giveUp(const Error &error)
 {
     m_open.reset();
-    const bool isNew = m_facts.has_value() || problem != m_problem;
-    m_facts.reset();
-    m_problem = problem;
+    const bool isNew = m_facts.has_value() || m_facts.error() != error;
+    m_facts = tl::unexpected(error);
     return isNew;
 }
 

@@ -14,27 +14,25 @@ namespace das {
 class LogFollower {
 public:
     /// `file` may be empty, or not exist yet.
-    explicit LogFollower(const QString &file = {}) : m_file(file), m_problem(noLogText(file)) {}
+    explicit LogFollower(const QString &file = {}) : m_file(file), m_facts(fail(noLogText(file))) {}
 
     const QString &file() const { return m_file; }
-    /// Reads what there is. True if facts() or problem() are others than before.
+    /// Reads what there is. True if facts() are others than before.
     bool read(const ReadProgress &readProgress = {});
 
     /// The files that were read, oldest first; empty if there are none yet.
     const QStringList &files() const { return m_files; }
-    const std::optional<LogFacts> &facts() const { return m_facts; }
-    /// Why there are no facts.
-    const QString &problem() const { return m_problem; }
+    /// Or why there are none.
+    const Result<LogFacts> &facts() const { return m_facts; }
 
 private:
     Result<FileGrowth> readAll(const QStringList &files, const ReadProgress &readProgress);
-    bool giveUp(const QString &problem);
+    bool giveUp(const Error &error);
 
     QString m_file;
     QStringList m_files;
     std::optional<NodeLog> m_open;
-    std::optional<LogFacts> m_facts;
-    QString m_problem;
+    Result<LogFacts> m_facts;
 };
 
 } // namespace das

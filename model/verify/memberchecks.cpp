@@ -18,14 +18,14 @@ QString hostPartOf(const QString &address)
 
 void logMissing(const VerdictInput &c)
 {
-    if (!c.nodes[c.index].facts)
-        c.add({}, Text::tr("Log missing: %1").arg(c.nodes[c.index].problem),
+    if (!c.nodes[c.index])
+        c.add({}, Text::tr("Log missing: %1").arg(c.nodes[c.index].error().text()),
               Text::tr("Start the node, or choose its log with --logs %1=FILE").arg(c.node().id));
 }
 
 void logEmpty(const VerdictInput &c)
 {
-    if (c.nodes[c.index].facts && !c.hasFacts())
+    if (c.nodes[c.index] && !c.hasFacts())
         c.add({}, Text::tr("The log contains no server messages"),
               Text::tr("Start the node, or choose its wso2carbon.log with --logs %1=FILE")
                   .arg(c.node().id));

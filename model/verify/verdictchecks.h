@@ -25,7 +25,7 @@ struct Check {
 struct VerdictInput {
     const ProductProfile &profile;
     const ClusterPlan &plan;
-    const QList<NodeLogResult> &nodes;
+    const QList<Result<LogFacts>> &nodes;
     const ClusterLinks &links;
     QList<Issue> &issues;
     qsizetype index = 0;

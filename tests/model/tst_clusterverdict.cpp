@@ -87,8 +87,8 @@ private slots:
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
         cluster.startAll();
-        QList<NodeLogResult> logs = cluster.evidence();
-        logs.last().facts->groupLeader.value = plan.nodes[1].ip + u":4000"_s;
+        QList<Result<LogFacts>> logs = cluster.evidence();
+        logs.last()->groupLeader.value = plan.nodes[1].ip + u":4000"_s;
         QCOMPARE(issuesOf(judgeCluster(*profileById(plan.product), plan, logs)), QStringList());
     }
 
@@ -307,15 +307,15 @@ private slots:
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
         cluster.startAll();
-        QList<NodeLogResult> nodes = cluster.evidence();
-        nodes[6].facts.reset(); // the last logs no join, but is in all other logs
+        QList<Result<LogFacts>> nodes = cluster.evidence();
+        nodes[6] = fail(u"no log"_s); // the last logs no join, but is in all other logs
         QList<NodeVerdict> verdicts = judgeCluster(*profileById(plan.product), plan, nodes);
         QCOMPARE(issuesOf(verdicts), QStringList{plan.nodes[6].id + u" log.missing"_s});
         QCOMPARE(verdicts[6].missing, QStringList());
         QVERIFY(!verdicts[6].isFine());
 
         nodes = cluster.evidence();
-        nodes[0].facts.reset(); // the first is in no other log
+        nodes[0] = fail(u"no log"_s); // the first is in no other log
         verdicts = judgeCluster(*profileById(plan.product), plan, nodes);
         QCOMPARE(verdicts[0].missing.size(), 6);
         QCOMPARE(verdicts[1].missing, QStringList{plan.nodes[0].id});

@@ -33,6 +33,11 @@ QByteArray domain(const QString &name)
     return line(u"a.HazelcastClusteringAgent"_s, u"Cluster domain: "_s + name);
 }
 
+QString problemOf(const LogFollower &log)
+{
+    return log.facts() ? QString() : log.facts().error().text();
+}
+
 } // namespace
 
 class TestLogFollower : public QObject {
@@ -49,19 +54,18 @@ private slots:
     {
         LogFollower log(path());
         QVERIFY(!log.read());
-        QVERIFY(log.problem().contains(path()));
+        QVERIFY(problemOf(log).contains(path()));
         write(runStart());
         QVERIFY(log.read());
         QVERIFY(log.facts().has_value());
         QCOMPARE(log.facts()->run.place, Place({path(), 1}));
-        QCOMPARE(log.problem(), QString());
     }
 
     void node_without_a_file_has_a_problem()
     {
         LogFollower log;
         QVERIFY(!log.read());
-        QVERIFY(!log.problem().isEmpty());
+        QVERIFY(!problemOf(log).isEmpty());
         QVERIFY(!log.facts());
     }
 
@@ -139,7 +143,7 @@ private slots:
         QVERIFY(QFile::remove(path()));
         QVERIFY(log.read());
         QVERIFY(!log.facts());
-        QVERIFY(log.problem().contains(path()));
+        QVERIFY(problemOf(log).contains(path()));
         QVERIFY(!log.read());
         write(runStart());
         QVERIFY(log.read());
@@ -152,7 +156,7 @@ private slots:
         LogFollower log(path());
         QVERIFY(log.read());
         QVERIFY(!log.facts());
-        QVERIFY2(log.problem().contains(path()), qPrintable(log.problem()));
+        QVERIFY2(problemOf(log).contains(path()), qPrintable(problemOf(log)));
         QVERIFY(!log.read());
     }
 
@@ -161,7 +165,7 @@ private slots:
         QCOMPARE(::mkfifo(qPrintable(path()), 0600), 0);
         LogFollower log(path());
         QVERIFY(log.read());
-        QVERIFY2(log.problem().contains(u"pipe"_s), qPrintable(log.problem()));
+        QVERIFY2(problemOf(log).contains(u"pipe"_s), qPrintable(problemOf(log)));
     }
 
     void reading_stops_after_a_piece()

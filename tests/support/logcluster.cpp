@@ -134,18 +134,18 @@ void LogCluster::replace(const QString &node, const QByteArray &before, const QB
     m_logs[node].replace(before, after);
 }
 
-QList<NodeLogResult> LogCluster::evidence() const
+QList<Result<LogFacts>> LogCluster::evidence() const
 {
-    QList<NodeLogResult> nodes;
+    QList<Result<LogFacts>> nodes;
     for (const NodePlan &node : m_plan.nodes) {
         if (!m_logs.contains(node.id)) {
-            nodes.append({node.id, std::nullopt, u"none"_s});
+            nodes.append(fail(u"none"_s));
             continue;
         }
         NodeLog log;
         log.beginFile(node.id + u".log"_s);
         log.feed(m_logs[node.id]);
-        nodes.append({node.id, log.facts(), {}});
+        nodes.append(log.facts());
     }
     return nodes;
 }

@@ -37,7 +37,7 @@ public:
 
     QByteArray log(const QString &node) const { return m_logs.value(node); }
     /// What the logs tell, in the order of the plan; none for an empty log.
-    QList<NodeLogResult> evidence() const;
+    QList<Result<LogFacts>> evidence() const;
 
 private:
     QString tick();

@@ -31,7 +31,7 @@ ClusterState stateWithoutLogs(const ClusterPlan &plan, const ClusterLogs &logs)
         if (log != nullptr && !log->files().isEmpty())
             return {StepState::Error, Text::tr("Cannot read the logs"),
                     log->facts() ? Text::tr("%1 is not a server log.").arg(log->file())
-                                 : log->problem(),
+                                 : log->facts().error().text(),
                     Text::tr("Cannot read the logs")};
     }
     const bool isAnyKnown = std::ranges::any_of(

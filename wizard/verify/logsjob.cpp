@@ -53,9 +53,9 @@ LogsAnswer answerOf(const ProductProfile &profile, LogsAnswer answer, Promise &p
     answer.watchable = watchableOf(answer.logs);
     if (!answer.isNew)
         return answer;
-    QList<NodeLogResult> nodes;
-    for (qsizetype i = 0; i < answer.logs.size(); ++i)
-        nodes.append({answer.plan.nodes[i].id, answer.logs[i].facts(), answer.logs[i].problem()});
+    QList<Result<LogFacts>> nodes;
+    for (const LogFollower &log : std::as_const(answer.logs))
+        nodes.append(log.facts());
     answer.verdicts = judgeCluster(profile, answer.plan, nodes);
     answer.summary = summaryOf(answer.verdicts);
     answer.causes = causesOf(answer.verdicts, answer.summary);
