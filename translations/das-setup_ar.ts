@@ -447,10 +447,6 @@
         <translation>يشغل الموضع وليس ملفًا؛ احذفه، أو اختر مجلدًا آخر</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>يتعذر فتحه كملف zip: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>تتعذر كتابته: %1</translation>
     </message>
@@ -7954,6 +7950,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>لا يوجد في الحزمة %1 الذي ينشئ الجداول: حدّد الحزمة الكاملة كما نُزّلت في «source»</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1، عند الحرف %2</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>أعضاء العنقود</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>عدد العقد الأخرى التي تثبت السجلات مجتمعةً أنها معها في عنقود واحد.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>آخر رسالة</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7987,10 +7999,6 @@
             <numerusform>إضافة %n عقدة</numerusform>
             <numerusform>إضافة %n عقدة</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1، عند الحرف %2</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8153,17 +8161,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1، %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1</numerusform>
-            <numerusform>%1 وملف آخر</numerusform>
-            <numerusform>%1 وملفان آخران</numerusform>
-            <numerusform>%1 و%n ملفات أخرى</numerusform>
-            <numerusform>%1 و%n ملفًا آخر</numerusform>
-            <numerusform>%1 و%n ملف آخر</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8571,18 +8568,6 @@ before: %2</source>
         <translation>لا يمكن عرض التغييرات بعد</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>انتقال إلى قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>انتقال إلى مزامن النشر</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>انتقال إلى العقد والأدوار</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>كلمة مرور %1 ناقصة. يمكنك إدخالها في صفحة النشر.</translation>
     </message>
@@ -8619,16 +8604,16 @@ before: %2</source>
         <translation>مغادرة الصفحة تخفيها من جديد.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>انتقال إلى البداية</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>تجري المقارنة بحزمة المنتج: %1 من %2 من العقد</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>كل التغييرات في ملفات العقد. لم يُنشر شيء بعد.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>انتقال إلى %1</translation>
     </message>
 </context>
 <context>
@@ -10024,29 +10009,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>العقدة</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>الحالة</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>أعضاء العنقود</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>عدد العقد الأخرى التي تثبت السجلات مجتمعةً أنها معها في عنقود واحد.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>آخر رسالة</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10923,25 +10885,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>خطة أخيرة</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>المنتج</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>العقد</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>محفوظة</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11713,6 +11656,22 @@ before: %2</source>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>أدخل ملف zip الخاص بالحزمة كما نُزّل، أو المجلد الذي فُك ضغطها فيه. تُقرأ فقط ولا تُغيَّر أبدًا. يبيّن bin/version.txt المنتج، وعلى أساسه تُحدَّد الملفات التي تغيّرها الرزم. الحزمة التي سبق تشغيلها تحتوي على بيانات ذلك التشغيل، مثل معرّف عقدة ستشترك فيه كل العقد. يمكنك التخطيط لإصدار بلا حزمة؛ أما الرزم فتحتاج إلى الحزمة.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>خطة أخيرة</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>المنتج</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>العقد</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>محفوظة</translation>
     </message>
 </context>
 <context>

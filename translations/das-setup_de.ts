@@ -443,10 +443,6 @@
         <translation>ist im Weg und keine Datei; entfernen Sie das Hindernis oder wählen Sie einen anderen Ordner</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>kann nicht als ZIP-Datei geöffnet werden: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>kann nicht geschrieben werden: %1</translation>
     </message>
@@ -7886,6 +7882,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>Im Pack fehlt %1, das die Tabellen anlegt: Geben Sie als „source“ das ganze Pack an, wie es heruntergeladen wurde</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1, bei Zeichen %2</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>Cluster-Mitglieder</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>Mit wie vielen der anderen er nach allen Logs zusammen nachweislich in einem Cluster ist.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Letzte Meldung</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7915,10 +7927,6 @@
             <numerusform>%n Knoten hinzufügen</numerusform>
             <numerusform>%n Knoten hinzufügen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, bei Zeichen %2</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8069,13 +8077,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 und %n weitere</numerusform>
-            <numerusform>%1 und %n weitere</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8451,18 +8452,6 @@ vorher: %2</translation>
         <translation>Die Änderungen lassen sich noch nicht anzeigen</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>Zu „Datenbanken“</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>Zu „Deployment Synchronizer“</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>Zu „Knoten und Rollen“</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>Das Passwort für %1 fehlt. Sie können es auf der Seite Bereitstellen eingeben.</translation>
     </message>
@@ -8499,16 +8488,16 @@ vorher: %2</translation>
         <translation>Beim Verlassen der Seite werden sie wieder verborgen.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>Zu „Start“</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>Vergleich mit dem Produkt-Pack: %1 von %2 Knoten</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Alle Änderungen an den Dateien der Knoten. Noch wurde nichts bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Zu „%1“</translation>
     </message>
 </context>
 <context>
@@ -9812,29 +9801,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Status</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>Cluster-Mitglieder</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>Mit wie vielen der anderen er nach allen Logs zusammen nachweislich in einem Cluster ist.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Letzte Meldung</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10631,25 +10597,6 @@ vorher: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>Zuletzt verwendeter Plan</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Produkt</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Gespeichert</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11373,6 +11320,22 @@ vorher: %2</translation>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Geben Sie das ZIP des Packs an, wie es heruntergeladen wurde, oder den Ordner, in den es entpackt wurde. Es wird nur gelesen, nie geändert. bin/version.txt nennt das Produkt, und davon hängt ab, welche Dateien die Bundles ändern. Ein Pack, das schon gestartet wurde, enthält Daten dieses Laufs, etwa eine Knoten-ID, die dann alle Knoten gemeinsam hätten. Ohne Pack können Sie für eine Version planen; Bundles brauchen das Pack.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>Zuletzt verwendeter Plan</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produkt</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>Gespeichert</translation>
     </message>
 </context>
 <context>

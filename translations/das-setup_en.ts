@@ -158,16 +158,6 @@
     </message>
 </context>
 <context>
-    <name>das::BackupsModel</name>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 and %n more</numerusform>
-            <numerusform>%1 and %n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>das::BackupsTarget</name>
     <message numerus="yes">
         <source>&amp;Restore %n nodes</source>

@@ -443,10 +443,6 @@
         <translation>estorba y no es un archivo; elimínelo o elija otra carpeta</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>no se puede abrir como zip: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>no se puede escribir: %1</translation>
     </message>
@@ -7886,6 +7882,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>La distribución no tiene %1, que crea las tablas: indique en «source» la distribución completa tal como se descargó</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1, en el carácter %2</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>Miembros del clúster</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>Con cuántos de los demás está en un mismo clúster, según todos los logs juntos.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Último mensaje</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7915,10 +7927,6 @@
             <numerusform>Añadir %n nodo</numerusform>
             <numerusform>Añadir %n nodos</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, en el carácter %2</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8069,13 +8077,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 y %n más</numerusform>
-            <numerusform>%1 y %n más</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8451,18 +8452,6 @@ antes: %2</translation>
         <translation>Aún no se pueden mostrar los cambios</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>Ir a Bases de datos</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>Ir a Sincronizador de despliegue</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>Ir a Nodos y roles</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>Falta la contraseña de %1. Puede escribirla en la página Desplegar.</translation>
     </message>
@@ -8499,16 +8488,16 @@ antes: %2</translation>
         <translation>Al salir de la página se ocultan de nuevo.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>Ir a Inicio</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>Comparando con la distribución del producto: %1 de %2 nodos</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Todos los cambios en los archivos de los nodos. Aún no se ha desplegado nada.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir a %1</translation>
     </message>
 </context>
 <context>
@@ -9812,29 +9801,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>Nodo</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>Miembros del clúster</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>Con cuántos de los demás está en un mismo clúster, según todos los logs juntos.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Último mensaje</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10631,25 +10597,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>Plan reciente</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Producto</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Guardado</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11373,6 +11320,22 @@ antes: %2</translation>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Introduzca el zip de la distribución tal como se descargó, o la carpeta donde se desempaquetó. Solo se lee, nunca se cambia. bin/version.txt dice qué producto es, y eso decide qué archivos cambian los paquetes. Una distribución que se ha arrancado contiene datos de esa ejecución, como un id de nodo que compartirían todos los nodos. Sin distribución puede planificar para una versión; los paquetes sí la necesitan.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>Plan reciente</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Producto</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nodos</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>Guardado</translation>
     </message>
 </context>
 <context>

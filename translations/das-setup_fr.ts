@@ -443,10 +443,6 @@
         <translation>occupe la place et n’est pas un fichier&#xa0;; supprimez-le ou choisissez un autre dossier</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>ne peut pas être ouvert comme zip&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>ne peut pas être écrit&#xa0;: %1</translation>
     </message>
@@ -7886,6 +7882,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>Le pack n’a pas %1, qui crée les tables&#xa0;: indiquez dans «&#xa0;source&#xa0;» le pack entier tel que téléchargé</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1, au caractère %2</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>Membres du cluster</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>Avec combien des autres il est dans un même cluster, comme le prouvent tous les journaux ensemble.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Dernier message</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7915,10 +7927,6 @@
             <numerusform>Ajouter %n nœud</numerusform>
             <numerusform>Ajouter %n nœuds</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, au caractère %2</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8069,13 +8077,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 et %n de plus</numerusform>
-            <numerusform>%1 et %n de plus</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8451,18 +8452,6 @@ avant&#xa0;: %2</translation>
         <translation>Les modifications ne peuvent pas encore être affichées</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>Aller à Bases de données</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>Aller à Synchroniseur de déploiement</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>Aller à Nœuds et rôles</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>Le mot de passe de %1 manque. Vous pouvez le saisir à la page Déployer.</translation>
     </message>
@@ -8499,16 +8488,16 @@ avant&#xa0;: %2</translation>
         <translation>Quitter la page les masque de nouveau.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>Aller à Accueil</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>Comparaison avec le pack du produit&#xa0;: %1 nœuds sur %2</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Toutes les modifications des fichiers des nœuds. Rien n’a encore été déployé.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Aller à %1</translation>
     </message>
 </context>
 <context>
@@ -9812,29 +9801,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>Nœud</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>État</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>Membres du cluster</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>Avec combien des autres il est dans un même cluster, comme le prouvent tous les journaux ensemble.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Dernier message</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10631,25 +10597,6 @@ avant&#xa0;: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>Plan récent</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Produit</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nœuds</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Enregistré</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11373,6 +11320,22 @@ avant&#xa0;: %2</translation>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Indiquez le zip du pack tel que téléchargé, ou le dossier où il a été décompressé. Il est seulement lu, jamais modifié. bin/version.txt indique de quel produit il s’agit, ce qui détermine les fichiers que les archives modifient. Un pack déjà démarré contient des données de cette exécution, comme un identifiant de nœud que tous les nœuds partageraient. Sans pack, vous pouvez planifier pour une version&#xa0;; les archives exigent le pack.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>Plan récent</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produit</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nœuds</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>Enregistré</translation>
     </message>
 </context>
 <context>

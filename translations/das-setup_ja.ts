@@ -442,10 +442,6 @@
         <translation>ファイルでないものがあり、妨げになっています。削除するか、別のフォルダーを選んでください</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>zip として開けません: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>書き込めません: %1</translation>
     </message>
@@ -7869,6 +7865,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>テーブルを作成する %1 がパックにありません。ダウンロードしたままの完全なパックを「source」に指定してください</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1 (%2 文字目)</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>クラスターメンバー</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>すべてのログを合わせて、同じクラスターにいると確認できたほかのノードの数です。</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>最新のメッセージ</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7897,10 +7909,6 @@
         <translation>
             <numerusform>%n ノードを追加</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1 (%2 文字目)</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8048,12 +8056,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1、%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 ほか %n 件</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8421,18 +8423,6 @@ before: %2</source>
         <translation>変更はまだ表示できません</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>「データベース」へ移動</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>「デプロイ同期」へ移動</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>「ノードと役割」へ移動</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>%1 のパスワードがありません。「デプロイ」ページで入力できます。</translation>
     </message>
@@ -8469,16 +8459,16 @@ before: %2</source>
         <translation>ページを離れると再び隠れます。</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>「開始」へ移動</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>製品パックと比較中: %1 / %2 ノード</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>ノードのファイルに対するすべての変更です。まだ何もデプロイされていません。</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>「%1」へ移動</translation>
     </message>
 </context>
 <context>
@@ -9759,29 +9749,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>ノード</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状態</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>クラスターメンバー</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>すべてのログを合わせて、同じクラスターにいると確認できたほかのノードの数です。</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>最新のメッセージ</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10558,25 +10525,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>最近のプラン</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>製品</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>ノード</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>保存日時</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11288,6 +11236,22 @@ before: %2</source>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>ダウンロードしたままのパックの zip か、それを展開したフォルダーを入力してください。読み取るだけで、変更することはありません。製品は bin/version.txt で判別し、それによってバンドルで変えるファイルが決まります。起動したことのあるパックには、全ノードで同じになってしまうノード ID など、そのときのデータが残っています。パックがなくてもバージョンを選んでプランを作れますが、バンドルにはパックが必要です。</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>最近のプラン</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>製品</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>ノード</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>保存日時</translation>
     </message>
 </context>
 <context>

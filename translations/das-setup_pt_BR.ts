@@ -443,10 +443,6 @@
         <translation>já existe e não é um arquivo; remova-o ou escolha outra pasta</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>não pode ser aberto como zip: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>não pode ser gravado: %1</translation>
     </message>
@@ -7886,6 +7882,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>O pacote não tem %1, que cria as tabelas: indique em “source” o pacote inteiro como foi baixado</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1, no caractere %2</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>Membros do cluster</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>Com quantos dos outros ele está em um só cluster, segundo todos os logs juntos.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>Última mensagem</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7915,10 +7927,6 @@
             <numerusform>Adicionar %n nó</numerusform>
             <numerusform>Adicionar %n nós</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, no caractere %2</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8069,13 +8077,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 e mais %n</numerusform>
-            <numerusform>%1 e mais %n</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8451,18 +8452,6 @@ antes: %2</translation>
         <translation>As alterações ainda não podem ser mostradas</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>Ir para Bancos de dados</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>Ir para Sincronizador de implantação</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>Ir para Nós e papéis</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>Falta a senha de %1. Você pode digitá-la na página Implantar.</translation>
     </message>
@@ -8499,16 +8488,16 @@ antes: %2</translation>
         <translation>Ao sair da página, elas são ocultadas novamente.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>Ir para Início</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>Comparando com o pacote do produto: %1 de %2 nós</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>Todas as alterações nos arquivos dos nós. Nada foi implantado ainda.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir para %1</translation>
     </message>
 </context>
 <context>
@@ -9812,29 +9801,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>Nó</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>Estado</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>Membros do cluster</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>Com quantos dos outros ele está em um só cluster, segundo todos os logs juntos.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>Última mensagem</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10631,25 +10597,6 @@ antes: %2</translation>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>Plano recente</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>Produto</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nós</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>Salvo</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11373,6 +11320,22 @@ antes: %2</translation>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Informe o zip do pacote como foi baixado ou a pasta em que foi descompactado. Ele só é lido, nunca alterado. bin/version.txt diz qual é o produto, e isso define quais arquivos os bundles alteram. Um pacote que já foi iniciado contém dados dessa execução, como um id de nó que todos os nós compartilhariam. Sem um pacote, você pode planejar para uma versão; os bundles precisam do pacote.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>Plano recente</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>Produto</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Nós</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>Salvo</translation>
     </message>
 </context>
 <context>

@@ -443,10 +443,6 @@
         <translation>බාධාවක් වන අතර ගොනුවක් නොවේ; එය ඉවත් කරන්න, නැතහොත් වෙනත් ෆෝල්ඩරයක් තෝරන්න</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>zip ගොනුවක් ලෙස විවෘත කළ නොහැක: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>ලිවිය නොහැක: %1</translation>
     </message>
@@ -7886,6 +7882,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>වගු සාදන %1 ඇසුරුමේ නැත: බාගත කළ පරිදිම සම්පූර්ණ ඇසුරුම “source” ලෙස දෙන්න</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1, %2 වන අනුලකුණේ</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>පොකුරේ සාමාජිකයන්</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>සියලු ලොග එක්ව සනාථ කරන පරිදි, අනෙක් නෝඩවලින් කීයක් එය සමඟ එකම පොකුරේ ඇත්ද යන්න.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>නවතම පණිවිඩය</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7915,10 +7927,6 @@
             <numerusform>නෝඩ %nක් එක් කරන්න</numerusform>
             <numerusform>නෝඩ %nක් එක් කරන්න</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, %2 වන අනුලකුණේ</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8069,13 +8077,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 සහ තවත් %nක්</numerusform>
-            <numerusform>%1 සහ තවත් %nක්</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8451,18 +8452,6 @@ before: %2</source>
         <translation>වෙනස්කම් තවම පෙන්විය නොහැක</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>“දත්ත සමුදා” වෙත යන්න</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>“යෙදවුම් සමමුහුර්තකය” වෙත යන්න</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>“නෝඩ සහ භූමිකා” වෙත යන්න</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>%1 මුරපදය නැත. එය යොදවන්න පිටුවේ ඇතුළත් කළ හැක.</translation>
     </message>
@@ -8499,16 +8488,16 @@ before: %2</source>
         <translation>පිටුවෙන් ඉවත් වන විට ඒවා නැවත සැඟවේ.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>“ආරම්භය” වෙත යන්න</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>නිෂ්පාදන ඇසුරුම සමඟ සසඳමින්: නෝඩ %2න් %1</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>නෝඩවල ගොනුවලට කෙරෙන සියලු වෙනස්කම්. තවම කිසිවක් යොදවා නැත.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>“%1” වෙත යන්න</translation>
     </message>
 </context>
 <context>
@@ -9812,29 +9801,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>නෝඩය</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>තත්ත්වය</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>පොකුරේ සාමාජිකයන්</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>සියලු ලොග එක්ව සනාථ කරන පරිදි, අනෙක් නෝඩවලින් කීයක් එය සමඟ එකම පොකුරේ ඇත්ද යන්න.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>නවතම පණිවිඩය</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10631,25 +10597,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>මෑත සැලැස්ම</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>නිෂ්පාදනය</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>නෝඩ</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>සුරැකිණි</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11373,6 +11320,22 @@ before: %2</source>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>බාගත කළ පරිදි ඇසුරුමේ zip ගොනුව හෝ එය දිගහළ ෆෝල්ඩරය ඇතුළත් කරන්න. එය කියවීම පමණක් සිදු වේ, කිසිදා වෙනස් නොවේ. එය කුමන නිෂ්පාදනයක්දැයි bin/version.txt පවසයි; බන්ඩල වෙනස් කරන ගොනු තීරණය වන්නේ එයිනි. ආරම්භ කර ඇති ඇසුරුමක එම ධාවනයේ දත්ත ඇත; නිදසුනක් ලෙස සියලු නෝඩවලට පොදු වන නෝඩ හැඳුනුමක්. ඇසුරුමක් නොමැතිව ඔබට අනුවාදයක් සඳහා සැලසුම් කළ හැක; බන්ඩලවලට ඇසුරුම අවශ්‍යය.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>මෑත සැලැස්ම</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>නිෂ්පාදනය</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>නෝඩ</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>සුරැකිණි</translation>
     </message>
 </context>
 <context>

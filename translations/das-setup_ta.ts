@@ -443,10 +443,6 @@
         <translation>அவ்விடத்தில் உள்ளது, ஆனால் கோப்பு அல்ல; அதை அகற்றவும் அல்லது வேறு கோப்புறையைத் தேர்ந்தெடுக்கவும்</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>zip ஆகத் திறக்க முடியவில்லை: %1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>எழுத முடியவில்லை: %1</translation>
     </message>
@@ -7886,6 +7882,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>அட்டவணைகளை உருவாக்கும் %1 தொகுப்பில் இல்லை: பதிவிறக்கியபடியே முழுத் தொகுப்பை “source” ஆகக் குறிப்பிடவும்</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1, எழுத்துக்குறி %2-இல்</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>கிளஸ்டர் உறுப்பினர்கள்</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>எல்லாப் பதிவுகளும் சேர்ந்து காட்டுவதன்படி, மற்றக் கணுக்களில் எத்தனை அதனுடன் ஒரே கிளஸ்டரில் உள்ளன.</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>அண்மைய செய்தி</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7915,10 +7927,6 @@
             <numerusform>%n கணுவைச் சேர்</numerusform>
             <numerusform>%n கணுக்களைச் சேர்</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1, எழுத்துக்குறி %2-இல்</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8069,13 +8077,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1, மேலும் %n</numerusform>
-            <numerusform>%1, மேலும் %n</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8451,18 +8452,6 @@ before: %2</source>
         <translation>மாற்றங்களை இன்னும் காட்ட முடியாது</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>தரவுத்தளங்களுக்குச் செல்</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>Deployment Synchronizer-க்குச் செல்</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>கணுக்களும் பங்குகளும் பக்கத்திற்குச் செல்</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>%1 கடவுச்சொல் இல்லை. வரிசைப்படுத்து பக்கத்தில் உள்ளிடலாம்.</translation>
     </message>
@@ -8499,16 +8488,16 @@ before: %2</source>
         <translation>பக்கத்தை விட்டு வெளியேறினால் அவை மீண்டும் மறைக்கப்படும்.</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>தொடக்கத்திற்குச் செல்</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>தயாரிப்புத் தொகுப்புடன் ஒப்பிடுகிறது: %2 கணுக்களில் %1</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>கணுக்களின் கோப்புகளுக்கான எல்லா மாற்றங்களும். இன்னும் எதுவும் வரிசைப்படுத்தப்படவில்லை.</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>“%1” பக்கத்திற்குச் செல்</translation>
     </message>
 </context>
 <context>
@@ -9812,29 +9801,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>கணு</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>நிலை</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>கிளஸ்டர் உறுப்பினர்கள்</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>எல்லாப் பதிவுகளும் சேர்ந்து காட்டுவதன்படி, மற்றக் கணுக்களில் எத்தனை அதனுடன் ஒரே கிளஸ்டரில் உள்ளன.</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>அண்மைய செய்தி</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10631,25 +10597,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>அண்மைய திட்டம்</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>தயாரிப்பு</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>கணுக்கள்</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>சேமிக்கப்பட்டது</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11373,6 +11320,22 @@ before: %2</source>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>பதிவிறக்கிய தொகுப்பின் zip-ஐ, அல்லது அது விரிக்கப்பட்ட கோப்புறையை உள்ளிடவும். அது படிக்கப்படும், ஒருபோதும் மாற்றப்படாது. அது எந்தத் தயாரிப்பு என்பதை bin/version.txt சொல்கிறது; பொதிகள் எந்தக் கோப்புகளை மாற்றும் என்பதை அதுவே தீர்மானிக்கிறது. ஏற்கெனவே தொடங்கப்பட்ட தொகுப்பில் அந்த இயக்கத்தின் தரவு இருக்கும்; எடுத்துக்காட்டாக எல்லாக் கணுக்களும் பகிர நேரும் கணு id. தொகுப்பு இல்லாமல் ஒரு பதிப்புக்குத் திட்டமிடலாம்; பொதிகளுக்குத் தொகுப்பு தேவை.</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>அண்மைய திட்டம்</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>தயாரிப்பு</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>கணுக்கள்</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>சேமிக்கப்பட்டது</translation>
     </message>
 </context>
 <context>

@@ -442,10 +442,6 @@
         <translation>占用了该位置，且不是文件；请将其移除，或选择其他文件夹</translation>
     </message>
     <message>
-        <source>cannot be opened as a zip: %1</source>
-        <translation>无法作为 zip 打开：%1</translation>
-    </message>
-    <message>
         <source>cannot be written: %1</source>
         <translation>无法写入：%1</translation>
     </message>
@@ -7869,6 +7865,22 @@
         <source>The product pack does not contain %1, which creates the tables. Choose the original pack, as downloaded</source>
         <translation>安装包中没有用于创建表的 %1：请将下载的完整安装包指定为“source”</translation>
     </message>
+    <message>
+        <source>%1, at character %2</source>
+        <translation>%1，位于第 %2 个字符</translation>
+    </message>
+    <message>
+        <source>Cluster members</source>
+        <translation>集群成员</translation>
+    </message>
+    <message>
+        <source>The number of other nodes in its cluster, according to all logs.</source>
+        <translation>综合所有日志，可确认与该节点在同一集群中的其他节点数量。</translation>
+    </message>
+    <message>
+        <source>Latest message</source>
+        <translation>最新消息</translation>
+    </message>
 </context>
 <context>
     <name>das::AddRangePopover</name>
@@ -7897,10 +7909,6 @@
         <translation>
             <numerusform>添加 %n 个节点</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1, at character %2</source>
-        <translation>%1，位于第 %2 个字符</translation>
     </message>
     <message>
         <source>%1 addresses for %2 nodes</source>
@@ -8048,12 +8056,6 @@
     <message>
         <source>%1, %2</source>
         <translation>%1，%2</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 及另外 %n 个</numerusform>
-        </translation>
     </message>
     <message>
         <source>Node</source>
@@ -8421,18 +8423,6 @@ before: %2</source>
         <translation>尚无法显示更改</translation>
     </message>
     <message>
-        <source>Go to Databases</source>
-        <translation>转到“数据库”</translation>
-    </message>
-    <message>
-        <source>Go to Deployment synchronizer</source>
-        <translation>转到“部署同步器”</translation>
-    </message>
-    <message>
-        <source>Go to Nodes and roles</source>
-        <translation>转到“节点和角色”</translation>
-    </message>
-    <message>
         <source>Enter the %1 password on the Deploy page.</source>
         <translation>缺少 %1 的密码。您可以在“部署”页输入。</translation>
     </message>
@@ -8469,16 +8459,16 @@ before: %2</source>
         <translation>离开此页面后会再次隐藏。</translation>
     </message>
     <message>
-        <source>Go to Start</source>
-        <translation>转到“开始”</translation>
-    </message>
-    <message>
         <source>Comparing with the product pack: %1 of %2 nodes</source>
         <translation>正在与产品安装包比较：第 %1 个节点，共 %2 个</translation>
     </message>
     <message>
         <source>All changes to the files of the nodes. Nothing has been deployed yet.</source>
         <translation>对节点文件的所有更改。尚未部署任何内容。</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到“%1”</translation>
     </message>
 </context>
 <context>
@@ -9759,29 +9749,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::LogTableModel</name>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>State</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>Cluster members</source>
-        <translation>集群成员</translation>
-    </message>
-    <message>
-        <source>The number of other nodes in its cluster, according to all logs.</source>
-        <translation>综合所有日志，可确认与该节点在同一集群中的其他节点数量。</translation>
-    </message>
-    <message>
-        <source>Latest message</source>
-        <translation>最新消息</translation>
-    </message>
-</context>
-<context>
     <name>das::LogsSummary</name>
     <message>
         <source>Logs read</source>
@@ -10558,25 +10525,6 @@ before: %2</source>
     </message>
 </context>
 <context>
-    <name>das::RecentPlansList</name>
-    <message>
-        <source>Recent plan</source>
-        <translation>最近的计划</translation>
-    </message>
-    <message>
-        <source>Product</source>
-        <translation>产品</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Saved</source>
-        <translation>保存时间</translation>
-    </message>
-</context>
-<context>
     <name>das::RememberCheck</name>
     <message>
         <source>Save in &amp;keyring</source>
@@ -11288,6 +11236,22 @@ before: %2</source>
     <message>
         <source>Choose the product pack: the zip that you downloaded from WSO2, or the folder it was unpacked to. DAS Setup only reads it. The version in bin/version.txt determines which files change. Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>输入下载的安装包 zip，或其解压后的文件夹。它只会被读取，绝不会被更改。bin/version.txt 说明它是哪种产品，由此决定部署包更改哪些文件。启动过的安装包含有那次运行的数据，例如会被所有节点共用的节点 ID。没有安装包时，可以针对某个版本制定计划；制作部署包则需要安装包。</translation>
+    </message>
+    <message>
+        <source>Recent plan</source>
+        <translation>最近的计划</translation>
+    </message>
+    <message>
+        <source>Product</source>
+        <translation>产品</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Saved</source>
+        <translation>保存时间</translation>
     </message>
 </context>
 <context>
