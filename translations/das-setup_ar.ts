@@ -215,10 +215,6 @@
         <translation>%1 غير موجود في الحزمة؛ اضبط فيه على العقدة: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>غير موجود في الحزمة؛ استخدم حزمة أصلية كاملة</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>يحتوي %1 على كلمات مرور مشفّرة من قبل (عددها %2)، وقد تُركت كما هي. كلمة المرور التي تغيّرت تُعطى لـ ciphertool.sh -Dchange</translation>
     </message>
@@ -7965,6 +7961,14 @@
     <message>
         <source>Latest message</source>
         <translation>آخر رسالة</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>مفقود؛ انسخه من حزمة المنتج الأصلية</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>ليس ملفًا عاديًا؛ استبدل به الملف الأصلي</translation>
     </message>
 </context>
 <context>

@@ -211,10 +211,6 @@
         <translation>%1 ist nicht im Pack enthalten; setzen Sie darin auf dem Knoten: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>fehlt im Pack; nehmen Sie ein vollständiges Produkt-Pack</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 enthält %2 bereits verschlüsselte Passwörter; sie wurden unverändert gelassen. Ein geändertes Passwort übergeben Sie mit ciphertool.sh -Dchange</translation>
     </message>
@@ -7897,6 +7893,14 @@
     <message>
         <source>Latest message</source>
         <translation>Letzte Meldung</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>fehlt; kopieren Sie die Datei aus dem originalen Produkt-Pack</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>ist keine reguläre Datei; ersetzen Sie sie durch die Originaldatei</translation>
     </message>
 </context>
 <context>

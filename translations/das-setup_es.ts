@@ -211,10 +211,6 @@
         <translation>%1 no está en la distribución; en el nodo, establezca en él: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>falta en la distribución; use una distribución del producto completa</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 contiene %2 contraseñas ya cifradas; se dejaron como están. Una contraseña que haya cambiado se pasa a ciphertool.sh -Dchange</translation>
     </message>
@@ -7897,6 +7893,14 @@
     <message>
         <source>Latest message</source>
         <translation>Último mensaje</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>falta; cópielo de la distribución original del producto</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>no es un archivo normal; sustitúyalo por el archivo original</translation>
     </message>
 </context>
 <context>

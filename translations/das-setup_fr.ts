@@ -211,10 +211,6 @@
         <translation>%1 n’est pas dans le pack&#xa0;; sur le nœud, définissez-y&#xa0;: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>est absent du pack&#xa0;; prenez un pack du produit complet</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 contient %2 mots de passe déjà chiffrés&#xa0;; ils ont été laissés tels quels. Un mot de passe modifié se donne à ciphertool.sh -Dchange</translation>
     </message>
@@ -7897,6 +7893,14 @@
     <message>
         <source>Latest message</source>
         <translation>Dernier message</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>est absent ; copiez-le depuis le pack d’origine du produit</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>n’est pas un fichier ordinaire ; remplacez-le par le fichier d’origine</translation>
     </message>
 </context>
 <context>

@@ -210,10 +210,6 @@
         <translation>%1 はパックにありません。ノード上のこのファイルに次を設定してください: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>パックにありません。完全な製品パックを使ってください</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 には暗号化済みのパスワードが %2 個あり、そのまま残しました。変更したパスワードは ciphertool.sh -Dchange で設定してください</translation>
     </message>
@@ -7880,6 +7876,14 @@
     <message>
         <source>Latest message</source>
         <translation>最新のメッセージ</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>がありません。元の製品パックからコピーしてください</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>通常のファイルではありません。元のファイルに置き換えてください</translation>
     </message>
 </context>
 <context>

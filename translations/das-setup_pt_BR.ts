@@ -211,10 +211,6 @@
         <translation>%1 não está no pacote; no nó, defina nele: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>não está no pacote; use um pacote do produto completo</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 contém %2 senhas já criptografadas; elas foram mantidas como estão. Uma senha alterada é informada com ciphertool.sh -Dchange</translation>
     </message>
@@ -7897,6 +7893,14 @@
     <message>
         <source>Latest message</source>
         <translation>Última mensagem</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>está ausente; copie-o do pacote original do produto</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>não é um arquivo comum; substitua-o pelo arquivo original</translation>
     </message>
 </context>
 <context>

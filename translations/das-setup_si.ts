@@ -211,10 +211,6 @@
         <translation>%1 ඇසුරුමේ නැත; නෝඩයේදී එහි මෙය සකසන්න: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>ඇසුරුමේ නැත; සම්පූර්ණ නිෂ්පාදන ඇසුරුමක් ගන්න</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 හි දැනටමත් සංකේතනය කළ මුරපද %2ක් ඇත; ඒවා තිබූ පරිදිම තැබිණි. වෙනස් වූ මුරපදයක් ciphertool.sh -Dchange වෙත දෙන්න</translation>
     </message>
@@ -7897,6 +7893,14 @@
     <message>
         <source>Latest message</source>
         <translation>නවතම පණිවිඩය</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>නොමැත; මුල් නිෂ්පාදන ඇසුරුමෙන් එය පිටපත් කරන්න</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>සාමාන්‍ය ගොනුවක් නොවේ; ඒ වෙනුවට මුල් ගොනුව යොදන්න</translation>
     </message>
 </context>
 <context>

@@ -211,10 +211,6 @@
         <translation>%1 தொகுப்பில் இல்லை; கணுவில் அதில் இவற்றை அமைக்கவும்: %2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>தொகுப்பில் இல்லை; முழுமையான தயாரிப்புத் தொகுப்பைப் பயன்படுத்தவும்</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1-இல் ஏற்கெனவே குறியாக்கிய %2 கடவுச்சொற்கள் உள்ளன; அவை மாற்றப்படவில்லை. மாறிய கடவுச்சொல்லை ciphertool.sh -Dchange மூலம் கொடுக்கவும்</translation>
     </message>
@@ -7897,6 +7893,14 @@
     <message>
         <source>Latest message</source>
         <translation>அண்மைய செய்தி</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>இல்லை; அசல் தயாரிப்புத் தொகுப்பிலிருந்து அதை நகலெடுக்கவும்</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>சாதாரணக் கோப்பு அல்ல; அதற்குப் பதிலாக அசல் கோப்பை வைக்கவும்</translation>
     </message>
 </context>
 <context>

@@ -210,10 +210,6 @@
         <translation>%1 不在安装包中；请在节点上的该文件中设置：%2</translation>
     </message>
     <message>
-        <source>is missing from the product pack; download the pack again</source>
-        <translation>在安装包中缺失；请使用完整的产品安装包</translation>
-    </message>
-    <message>
         <source>%1 contains %2 encrypted passwords, which are not changed. To change one, run ciphertool.sh -Dchange</source>
         <translation>%1 中有 %2 个密码已加密，保持不变。更改过的密码请通过 ciphertool.sh -Dchange 提供</translation>
     </message>
@@ -7880,6 +7876,14 @@
     <message>
         <source>Latest message</source>
         <translation>最新消息</translation>
+    </message>
+    <message>
+        <source>is missing; copy it from the original product pack</source>
+        <translation>缺失；请从原始产品安装包中复制</translation>
+    </message>
+    <message>
+        <source>is not a regular file; replace it with the original file</source>
+        <translation>不是普通文件；请用原始文件替换它</translation>
     </message>
 </context>
 <context>

@@ -325,8 +325,7 @@ Result<PackChanges::KnownFile *> PackChanges::known(const FileEdits &file)
     const QString name = m_pack.describe(file.path);
     if (!read->has_value()) {
         if (!file.optional)
-            return fail(Text::tr("is missing from the product pack; download the pack again"),
-                        name);
+            return fail(Text::tr("is missing; copy it from the original product pack"), name);
         return &*m_files.insert(file.path, {});
     }
     PackFile stock = **read;

@@ -69,7 +69,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
     struct stat status {};
     // Asked before it is opened: opening a named pipe would wait for ever.
     if (::stat(QFile::encodeName(file).constData(), &status) != 0 || !S_ISREG(status.st_mode))
-        return fail(Text::tr("is not a regular file; download the product pack again"), file);
+        return fail(Text::tr("is not a regular file; replace it with the original file"), file);
     if (status.st_size > kMaxFileLength)
         return fail(Text::tr("is too long (%1 bytes); the limit is %2")
                         .arg(status.st_size)

@@ -208,7 +208,8 @@ private slots:
                             const QString &message) {
             QTest::newRow(name) << path << std::move(bytes) << message;
         };
-        row("missing", axis2, std::nullopt, u"pack/repository/conf/axis2/axis2.xml: is missing"_s);
+        row("missing", axis2, std::nullopt,
+            u"pack/repository/conf/axis2/axis2.xml: is missing; copy it"_s);
         row("malformed", axis2, "<axisconfig>\n<clustering>\n</axisconfig>", u"axis2.xml:3"_s);
         row("second data source of one name", master,
             sampleFile(master).replace(

@@ -145,7 +145,7 @@ private slots:
         QCOMPARE(::mkfifo(qPrintable(folder.filePath(u"pipe"_s)), 0600), 0);
         const auto pack = openPack(folder.path());
         QVERIFY_OK(pack);
-        QVERIFY_ERROR((*pack)->read(u"pipe"_s), u"is not a regular file"_s);
+        QVERIFY_ERROR((*pack)->read(u"pipe"_s), u"is not a regular file; replace it"_s);
         QVERIFY_ERROR((*pack)->read(u"bin"_s), u"is not a regular file"_s);
     }
 
