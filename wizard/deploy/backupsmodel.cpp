@@ -63,7 +63,7 @@ BackupsModel::BackupsModel(QObject *parent)
                  {.title = tr("Files to restore"),
                   .text = whatOf,
                   .toolTip = [](const BackupHome &home) { return pathsOf(home.files); }},
-                 {.title = tr("Files"), .text = countOf, .isNumber = true},
+                 {.title = tr("Files"), .text = countOf},
                  {.title = tr("Edited later"),
                   .text = editedText,
                   .icon = editedIcon,

@@ -25,7 +25,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kRangeWidth = 84; // x
+constexpr qreal kRangeWidth = 96; // x
 constexpr int kPreviewRows = 4;
 
 QList<RowColumn<RangeRow>> rangeColumns()
@@ -33,10 +33,8 @@ QList<RowColumn<RangeRow>> rangeColumns()
     QList<RowColumn<RangeRow>> columns;
     for (const NodeColumn column :
          {NodeColumn::Id, NodeColumn::Address, NodeColumn::Port, NodeColumn::Offset})
-        columns.append(
-            {.title = columnTitle(column),
-             .text = [column](const RangeRow &row) { return cellText(row.first, column); },
-             .isNumber = isNumber(column)});
+        columns.append({columnTitle(column),
+                        [column](const RangeRow &row) { return cellText(row.first, column); }});
     columns.append({AddRangePopover::tr("Note"),
                     [](const RangeRow &row) { return row.second.words; },
                     [](const RangeRow &row) { return row.second.icon; }});
