@@ -120,7 +120,7 @@ bool DatabasesPage::focusWhere(const QString &where)
     }
     if (where.startsWith("connections/"_L1)) {
         loadTabs(plan());
-        const DatabaseConnection &wanted = connectionNamed(plan(), where.section(u'/', 1, 1));
+        const DatabaseConnection wanted = connectionNamed(plan(), where.section(u'/', 1, 1));
         m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(wanted)));
     }
     return PlanPage::focusWhere(where);
