@@ -325,9 +325,9 @@ void StartPage::fix(const Issue &issue)
 
 void StartPage::loadRecentPlans()
 {
-    constexpr int kMaxCount = 4; // more do not fit beside the cards
+    constexpr int kMaxShown = 4; // more do not fit beside the cards
     QList<RecentPlan> plans;
-    for (const QString &path : recentPlans().mid(0, kMaxCount))
+    for (const QString &path : recentPlans().mid(0, kMaxShown))
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
     if (m_recentList == nullptr) {
         if (plans.isEmpty())
@@ -349,7 +349,7 @@ void StartPage::loadRecentPlans()
         body()->insertWidget(body()->count() - 1, m_recentList); // the last one is the stretch
     }
     m_recent->setRows(plans);
-    m_recentList->setHeightByRows(1, kMaxCount);
+    m_recentList->setHeightByRows(1, kMaxShown);
     m_recentList->setVisible(!plans.isEmpty());
 }
 
