@@ -64,12 +64,13 @@ Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, co
     if (!source)
         return tl::unexpected(source.error());
     Entries entries;
-    const QList<Property> all = propertiesOf(*source);
-    for (auto entry = all.crbegin(); entry != all.crend(); ++entry) {
-        if (entries.keys.contains(entry->key))
+    QList<Property> all = propertiesOf(*source);
+    std::ranges::reverse(all);
+    for (const Property &entry : std::as_const(all)) {
+        if (entries.keys.contains(entry.key))
             continue;
-        entries.keys.insert(entry->key);
-        entries.list.prepend(*entry);
+        entries.keys.insert(entry.key);
+        entries.list.prepend(entry);
     }
     entries.source = std::move(*source);
     return entries;

@@ -182,7 +182,7 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
 {
     if (json.size() > kMaxJsonLength)
         return fail(Text::tr("is longer than %1 MB, the maximum for a plan")
-                        .arg(kMaxJsonLength / (1024 * 1024)),
+                        .arg(kMaxJsonLength / 1024 / 1024),
                     file, 1);
     QByteArrayView bytes(json);
     if (bytes.startsWith("\xEF\xBB\xBF"))

@@ -265,6 +265,20 @@ int readFormat(ObjectReader &root, const JsonNode &tree)
     return version;
 }
 
+void readNamesOfVersion1(ObjectReader &names, ClusterPlan &plan)
+{
+    const QString server = plan.connection().name;
+    for (const SharedDatabase &shared : sharedDatabases()) {
+        Database &database = plan.databases.*shared.member;
+        const Presence presence = shared.counts(plan) ? Presence::Required : Presence::Optional;
+        if (shared.presence == Presence::Required || shared.holdsEvents)
+            database.name = names.value(shared.key, QString(), {}, presence).toString();
+        if (!database.name.isEmpty())
+            database.connection = server;
+    }
+    plan.databases.local.connection = server;
+}
+
 /// Version 1 knew one server, called as its kind is, with a name for each database.
 void readVersion1(ObjectReader &root, ClusterPlan &plan)
 {
@@ -277,20 +291,7 @@ void readVersion1(ObjectReader &root, ClusterPlan &plan)
                 in.setting(setting, &connection, setting.presence);
         }
         in.object("databases"_L1, plan.databases,
-                  [&plan, server](ObjectReader &names, auto &databases) {
-                      for (const SharedDatabase &shared : sharedDatabases()) {
-                          Database &database = databases.*shared.member;
-                          if (shared.presence == Presence::Required || shared.holdsEvents)
-                              database.name = names
-                                                  .value(shared.key, QString(), {},
-                                                         shared.counts(plan) ? Presence::Required
-                                                                             : Presence::Optional)
-                                                  .toString();
-                          if (!database.name.isEmpty())
-                              database.connection = server;
-                      }
-                      databases.local.connection = server;
-                  });
+                  [&plan](ObjectReader &names, auto &) { readNamesOfVersion1(names, plan); });
     });
     visitLaterParts(root, plan);
 }

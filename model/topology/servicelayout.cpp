@@ -73,9 +73,10 @@ void addChips(TopologyDiagram &diagram, const TopologyService &service, const QR
         (rect.width() - 2 * kPadding + kChipGap) / static_cast<qreal>(inRow) - kChipGap;
     const qreal firstY = rect.top() + (count > kChipsInRow ? 57 : 63.5);
     const auto middleLeft = [&](qsizetype i) {
+        const qsizetype row = i / kChipsInRow;
         return QPointF(rect.left() + kPadding +
                            static_cast<qreal>(i % kChipsInRow) * (share + kChipGap),
-                       firstY + static_cast<qreal>(i / kChipsInRow) * 16);
+                       firstY + static_cast<qreal>(row) * 16);
     };
     for (qsizetype i = 0; i < shown; ++i) {
         const QPointF at = middleLeft(i);

@@ -14,11 +14,11 @@ constexpr qreal kLabelWidth = 17;
 
 } // namespace
 
-DeployTarget::DeployTarget(PlanPage &page, PlanSession &session, const DeployChoice &choice)
+DeployTarget::DeployTarget(PlanPage &page, PlanSession &session, DeployChoice choice)
     : QObject(&page),
       m_page(page),
       m_session(session),
-      m_choice(choice)
+      m_choice(std::move(choice))
 {
     connect(&m_work, &QFutureWatcherBase::progressValueChanged, this, &DeployTarget::progressed);
     connect(&m_work, &QFutureWatcherBase::finished, this, [this] { finishWork(m_work.result()); });

@@ -46,7 +46,7 @@ class DeployTarget : public QObject {
     Q_OBJECT
 
 public:
-    DeployTarget(PlanPage &page, PlanSession &session, const DeployChoice &choice);
+    DeployTarget(PlanPage &page, PlanSession &session, DeployChoice choice);
     ~DeployTarget() override;
 
     const DeployChoice &choice() const { return m_choice; }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
 #include "deploy/homereviews.h"
 

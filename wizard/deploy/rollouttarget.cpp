@@ -89,10 +89,11 @@ void RolloutTarget::remedy()
         return emit changed();
     if (m_canPutBack)
         return askToPutBack();
-    if (m_look->hasNewKeys())
+    if (m_look->hasNewKeys()) {
         m_look->acceptKeys();
-    else if (canLook())
+    } else if (canLook()) {
         m_look->ask();
+    }
     emit outdated();
 }
 

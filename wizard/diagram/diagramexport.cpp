@@ -31,8 +31,8 @@ class DrawingObject : public QObject, public QTextObjectInterface {
     Q_INTERFACES(QTextObjectInterface)
 
 public:
-    DrawingObject(const TopologyDiagram &diagram, const QFont &font)
-        : m_diagram(diagram),
+    DrawingObject(TopologyDiagram diagram, const QFont &font)
+        : m_diagram(std::move(diagram)),
           m_font(font)
     {
     }

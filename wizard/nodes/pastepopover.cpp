@@ -2,6 +2,7 @@
 
 #include "look/colours.h"
 #include "look/icons.h"
+#include "steps/stepstatus.h"
 #include "widgets/celldelegate.h"
 #include "widgets/controls.h"
 #include "widgets/plantable.h"
@@ -48,6 +49,25 @@ bool differIn(const PasteTarget &goal, const NodePlan &one, const NodePlan &othe
     if (goal.isRoles)
         return one.roles != other.roles;
     return goal.column && cellText(one, *goal.column) != cellText(other, *goal.column);
+}
+
+/// What becomes of a row, beside the nodes that are there.
+QStandardItem *newStateItem(const PastedNode &one, const QList<NodePlan> &before)
+{
+    StateText state{u"hint"_s, PastePopover::tr("Changed")};
+    if (!one.problem.isEmpty())
+        state = {u"warning"_s, PastePopover::tr("Skip")};
+    else if (one.index >= before.size())
+        state = {u"add"_s, PastePopover::tr("New")};
+    else if (before[one.index] == one.node)
+        state = {{}, PastePopover::tr("Unchanged")};
+    QStandardItem *item = newItem(state.words);
+    if (!state.icon.isEmpty())
+        item->setIcon(icon(state.icon));
+    item->setToolTip(one.problem);
+    item->setData(one.problem.isEmpty() ? state.words : u"%1: %2"_s.arg(state.words, one.problem),
+                  Qt::AccessibleTextRole);
+    return item;
 }
 
 } // namespace
@@ -200,17 +220,7 @@ void PastePopover::showNode(int row, const QList<NodeColumn> &derived)
     const QList<NodePlan> &before = m_session.plan().nodes;
     const bool isNew = one.index >= before.size();
     const bool isLeftOut = !one.problem.isEmpty();
-    const bool isSame = !isNew && before[one.index] == one.node;
-    QStandardItem *state = newItem(isLeftOut ? tr("Skip")
-                                   : isNew   ? tr("New")
-                                   : isSame  ? tr("Unchanged")
-                                             : tr("Changed"));
-    if (!isSame || isLeftOut)
-        state->setIcon(icon(isLeftOut ? u"warning"_s : isNew ? u"add"_s : u"hint"_s));
-    state->setToolTip(one.problem);
-    state->setData(isLeftOut ? u"%1: %2"_s.arg(state->text(), one.problem) : state->text(),
-                   Qt::AccessibleTextRole);
-    QList<QStandardItem *> cells{state};
+    QList<QStandardItem *> cells{newStateItem(one, before)};
     for (qsizetype i = 0; i < m_paste.goals.size(); ++i) {
         const PasteTarget &goal = m_paste.goals[i];
         QStandardItem *item = newItem(m_paste.rows[row].value(i));

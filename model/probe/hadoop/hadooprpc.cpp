@@ -22,7 +22,7 @@ namespace das {
 namespace {
 
 /// Every answer to our questions has a few hundred bytes, and a stack trace some thousands.
-constexpr qsizetype kMaxFrameLength = 1024 * 1024;
+constexpr qsizetype kMaxFrameLength = qsizetype(1024) * 1024;
 /// The call that carries the connection's context.
 constexpr int kContextCall = -3;
 constexpr int kProtobufCall = 2;

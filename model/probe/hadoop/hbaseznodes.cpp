@@ -13,7 +13,7 @@ namespace {
 
 constexpr char kMetaDataMark = '\xff';
 constexpr QByteArrayView kProtobufMark("PBUF");
-constexpr qsizetype kMaxNodeLength = 1024 * 1024;
+constexpr qsizetype kMaxNodeLength = qsizetype(1024) * 1024;
 
 bool isHostName(const QString &text)
 {

@@ -244,7 +244,7 @@ void checkWriting(ProbeRun &run, NameNode &nameNode)
 /// Only its web pages tell everybody which DataNodes a NameNode has.
 QStringList dataNodesOf(ProbeRun &run, const HdfsTarget &target)
 {
-    constexpr qsizetype kMaxPageLength = 4 * 1024 * 1024;
+    constexpr qsizetype kMaxPageLength = qsizetype(4) * 1024 * 1024;
     for (const int port : kWebPorts) {
         ProbeRun part = run.part(std::chrono::milliseconds(run.remainingMs() / 3));
         ProbeSocket socket(part, target.host, port);

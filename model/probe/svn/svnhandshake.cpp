@@ -11,7 +11,7 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxSvnGreetingLength = 4096;
-constexpr qsizetype kMaxHeadLength = 16 * 1024;
+constexpr qsizetype kMaxHeadLength = qsizetype(16) * 1024;
 /// Enough bytes to tell one protocol from another.
 constexpr qsizetype kSample = 60;
 

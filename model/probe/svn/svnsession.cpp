@@ -151,7 +151,7 @@ apr_hash_t *SvnSession::configuration(bool hidesPassword)
     set(SVN_CONFIG_OPTION_STORE_AUTH_CREDS, "no");
     set(SVN_CONFIG_OPTION_STORE_PASSWORDS, "no");
     set(SVN_CONFIG_OPTION_HTTP_TIMEOUT,
-        QByteArray::number(qint64(m_run.budget().count() / 1000 + 1)));
+        QByteArray::number(qint64(m_run.budget().count()) / 1000 + 1));
     if (m_relay) {
         set(SVN_CONFIG_OPTION_HTTP_PROXY_HOST, "127.0.0.1");
         set(SVN_CONFIG_OPTION_HTTP_PROXY_PORT, QByteArray::number(m_relay->port()));

@@ -36,7 +36,7 @@ svn_boolean_t isOurs(void *, const char *name)
     return std::strcmp(name, kTunnelName) == 0 ? TRUE : FALSE;
 }
 
-constexpr qsizetype kMaxRelayedHeadLength = 16 * 1024;
+constexpr qsizetype kMaxRelayedHeadLength = qsizetype(16) * 1024;
 
 /// Takes "CONNECT host:port HTTP/1.1" and its headers away and answers it; anything else is the
 /// request itself and stays. False as long as the head is not complete.
@@ -93,6 +93,7 @@ svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size
 }
 
 /// libsvn takes every mechanism that SASL knows, also those that show the password.
+// NOLINTNEXTLINE(readability-non-const-parameter): libsvn's signature
 svn_error_t *SvnTunnel::Connection::writeAll(void *baton, const char *data, apr_size_t *size)
 {
     auto &socket = static_cast<Connection *>(baton)->socket;
