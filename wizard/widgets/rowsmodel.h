@@ -13,7 +13,7 @@ namespace das {
 /// A column of a RowsModel.
 template <typename Row>
 struct RowColumn {
-    /// May be a member of the row. GCC 12 crashes where such a member begins as `= {}`.
+    /// May be a member of the row.
     using Cell = std::function<QString(const Row &)>;
 
     QString title;
