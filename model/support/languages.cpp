@@ -63,16 +63,9 @@ int fitness(const QLocale &offered, const QLocale &wanted)
 const QList<Language> &languages()
 {
     static const QList<Language> known{
-        {u"de"_s, u"Deutsch"_s},
-        {u"en"_s, u"English"_s},
-        {u"es"_s, u"Español"_s},
-        {u"fr"_s, u"Français"_s},
-        {u"pt_BR"_s, u"Português (Brasil)"_s},
-        {u"ar"_s, u"العربية"_s},
-        {u"si"_s, u"සිංහල"_s},
-        {u"ta"_s, u"தமிழ்"_s},
-        {u"ja"_s, u"日本語"_s},
-        {u"zh_CN"_s, u"简体中文"_s},
+        {u"de"_s, u"Deutsch"_s}, {u"en"_s, u"English"_s},
+        {u"es"_s, u"Español"_s}, {u"pt_BR"_s, u"Português (Brasil)"_s},
+        {u"ar"_s, u"العربية"_s}, {u"zh_CN"_s, u"简体中文"_s},
     };
     return known;
 }

@@ -4,13 +4,9 @@
     <comment>DAS Setup plan</comment>
     <comment xml:lang="de">DAS-Setup-Plan</comment>
     <comment xml:lang="es">Plan de DAS Setup</comment>
-    <comment xml:lang="fr">Plan DAS Setup</comment>
     <comment xml:lang="pt_BR">Plano do DAS Setup</comment>
-    <comment xml:lang="ja">DAS Setup プラン</comment>
     <comment xml:lang="zh_CN">DAS Setup 计划</comment>
     <comment xml:lang="ar">خطة DAS Setup</comment>
-    <comment xml:lang="ta">DAS Setup திட்டம்</comment>
-    <comment xml:lang="si">DAS Setup සැලැස්ම</comment>
     <sub-class-of type="application/json"/>
     <icon name="das-setup-wizard"/>
     <glob pattern="*.dasplan"/>

@@ -7,13 +7,9 @@
   <summary>Set up a cluster of WSO2 DAS or EI Analytics</summary>
   <summary xml:lang="de">Cluster von WSO2 DAS oder EI Analytics einrichten</summary>
   <summary xml:lang="es">Configurar un clúster de WSO2 DAS o EI Analytics</summary>
-  <summary xml:lang="fr">Mettre en place un cluster WSO2 DAS ou EI Analytics</summary>
   <summary xml:lang="pt_BR">Configurar um cluster do WSO2 DAS ou do EI Analytics</summary>
-  <summary xml:lang="ja">WSO2 DAS または EI Analytics のクラスターを構成</summary>
   <summary xml:lang="zh_CN">设置 WSO2 DAS 或 EI Analytics 集群</summary>
   <summary xml:lang="ar">إعداد عنقود WSO2 DAS أو EI Analytics</summary>
-  <summary xml:lang="ta">WSO2 DAS அல்லது EI Analytics கிளஸ்டரை அமைத்தல்</summary>
-  <summary xml:lang="si">WSO2 DAS හෝ EI Analytics පොකුරක් පිහිටුවීම</summary>
   <developer_name>The DAS Setup authors</developer_name>
   <description>
     <p>
@@ -37,13 +33,9 @@
     <lang percentage="100">en</lang>
     <lang percentage="100">de</lang>
     <lang percentage="100">es</lang>
-    <lang percentage="100">fr</lang>
     <lang percentage="100">pt_BR</lang>
-    <lang percentage="100">ja</lang>
     <lang percentage="100">zh_CN</lang>
     <lang percentage="100">ar</lang>
-    <lang percentage="100">ta</lang>
-    <lang percentage="100">si</lang>
   </languages>
   <content_rating type="oars-1.1"/>
   <releases>

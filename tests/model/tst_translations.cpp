@@ -133,7 +133,7 @@ private slots:
         QTest::addColumn<QString>("code");
         QTest::addColumn<int>("forms");
         for (const Language &language : languages()) {
-            const bool hasNone = language.code == "ja"_L1 || language.code == "zh_CN"_L1;
+            const bool hasNone = language.code == "zh_CN"_L1;
             QTest::newRow(qPrintable(language.code)) << language.code
                                                      << (language.code == "ar"_L1 ? 6
                                                          : hasNone                ? 1
@@ -165,13 +165,11 @@ private slots:
         row("en", 1, u"1 node"_s);
         row("en", 2, u"2 nodes"_s);
         row("de", 1, u"1 Knoten"_s);
-        row("fr", 1, u"1 nœud"_s);
-        row("fr", 2, u"2 nœuds"_s);
         row("es", 1, u"1 nodo"_s);
         row("es", 5, u"5 nodos"_s);
         row("pt_BR", 1, u"1 nó"_s);
         row("pt_BR", 2, u"2 nós"_s);
-        row("ja", 3, u"3 ノード"_s);
+        row("zh_CN", 3, u"3 个节点"_s);
     }
     void one_and_many_are_told_apart()
     {
@@ -192,8 +190,8 @@ private slots:
         QTest::newRow("Portugal") << QStringList{u"pt-PT"_s, u"pt"_s} << u"pt_BR"_s;
         QTest::newRow("simplified") << QStringList{u"zh-Hans-SG"_s} << u"zh_CN"_s;
         QTest::newRow("traditional") << QStringList{u"zh-Hant-TW"_s} << u"en"_s;
-        QTest::newRow("second choice") << QStringList{u"fi-FI"_s, u"si-LK"_s} << u"si"_s;
-        QTest::newRow("first choice") << QStringList{u"ta-LK"_s, u"si-LK"_s} << u"ta"_s;
+        QTest::newRow("second choice") << QStringList{u"fi-FI"_s, u"es-MX"_s} << u"es"_s;
+        QTest::newRow("first choice") << QStringList{u"ar-EG"_s, u"es-MX"_s} << u"ar"_s;
         QTest::newRow("no name") << QStringList{u"../../x"_s} << u"en"_s;
     }
     void best_language_is_taken()
