@@ -4,5 +4,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS LinguistTools)
 add_library(das_translations STATIC)
 target_link_libraries(das_translations PUBLIC Qt6::Core)
 file(GLOB sources CONFIGURE_DEPENDS *.ts)
-qt_add_lrelease(das_translations TS_FILES ${sources} QM_FILES_OUTPUT_VARIABLE compiled)
+# When an English text changes, lupdate keeps its old translation and marks it unfinished. Without -nounfinished,
+# lrelease would include that outdated translation, and users would see it instead of the current English text.
+qt_add_lrelease(das_translations TS_FILES ${sources} QM_FILES_OUTPUT_VARIABLE compiled OPTIONS -nounfinished)
 das_add_data(das_translations translations ${CMAKE_CURRENT_BINARY_DIR} ${compiled})

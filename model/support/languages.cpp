@@ -99,6 +99,10 @@ void useLanguage(const QString &code, Values values)
     auto *qtTexts = new QTranslator(application);
     install(u"qtTexts"_s, qtTexts,
             qtTexts->load(u"qtbase_"_s + code, QLibraryInfo::path(QLibraryInfo::TranslationsPath)));
+    // The translator that is installed last is searched first. A text without a translation thus
+    // falls back to the English file, which has the plural forms ("1 node", not "1 nodes").
+    auto *englishPlurals = new Translator(Values::AsTheyAre, application);
+    install(u"englishPlurals"_s, englishPlurals, englishPlurals->load(u":/das/das-setup_en.qm"_s));
     const bool turnsRight = locale.textDirection() == Qt::RightToLeft;
     auto *ourTexts = new Translator(turnsRight ? values : Values::AsTheyAre, application);
     install(u"ourTexts"_s, ourTexts, ourTexts->load(u":/das/das-setup_"_s + code + u".qm"_s));

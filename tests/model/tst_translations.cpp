@@ -236,6 +236,31 @@ private slots:
         QVERIFY(after != "Thrift events"_L1);
     }
 
+    void unfinished_texts_are_shown_in_english_data() { addLanguages(); }
+    void unfinished_texts_are_shown_in_english()
+    {
+        QFETCH(QString, code);
+        QList<Message> unfinished = messagesOf(code);
+        unfinished.removeIf([](const Message &message) { return message.isFinished; });
+        const auto textsIn = [&unfinished](const QString &language) {
+            useLanguage(language);
+            QStringList texts;
+            for (const Message &message : std::as_const(unfinished))
+                texts.append(QCoreApplication::translate(qUtf8Printable(message.context),
+                                                         qUtf8Printable(message.source), nullptr,
+                                                         message.hasForms ? 1 : -1));
+            return texts;
+        };
+        const QStringList shown = textsIn(code);
+        QCOMPARE(shown, textsIn(u"en"_s));
+    }
+
+    void english_has_all_plural_forms()
+    {
+        for (const Message &message : messagesOf(u"en"_s))
+            QVERIFY2(message.isFinished, qPrintable(message.source));
+    }
+
     void texts_of_profiles_are_translated()
     {
         useLanguage(u"de"_s);

@@ -14,6 +14,7 @@
 
 #include <QSettings>
 #include <QTest>
+#include <QTranslator>
 
 namespace das {
 
@@ -86,6 +87,20 @@ bool isValue(const QString &text, const QString &plan)
     return !words.match(text).hasMatch() || names.contains(text) || plan.contains(text);
 }
 
+/// Removes the shortcut from each of our texts that is not translated yet. Such a text is shown in
+/// English, and its shortcut can only be made unique when it is translated.
+class UntranslatedShortcutRemover : public QTranslator {
+public:
+    QString translate(const char *context, const char *source, const char *disambiguation,
+                      int count) const override
+    {
+        const bool isUntranslated =
+            QByteArrayView(context).startsWith("das") &&
+            QTranslator::translate(context, source, disambiguation, count).isEmpty();
+        return isUntranslated ? QString::fromUtf8(source).remove(u'&') : QString();
+    }
+};
+
 } // namespace
 
 class TestLanguages : public QObject {
@@ -147,6 +162,11 @@ private slots:
         Walk walk;
         QSettings().setValue(u"window/language"_s, code);
         useChosenLanguage();
+        UntranslatedShortcutRemover remover;
+        if (code != "en"_L1) {
+            QVERIFY(remover.load(u":/das/das-setup_%1.qm"_s.arg(code)));
+            QVERIFY(QCoreApplication::installTranslator(&remover));
+        }
         QString shared;
         walk.visit([&shared](SetupWizard &wizard, const QString &page) {
             shared += describe(page, test::sharedShortcutsOf(wizard));
