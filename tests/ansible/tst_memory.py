@@ -9,6 +9,7 @@ import unittest
 try:
     import ansible.module_utils
 except ImportError:
+    print('SKIP   : initTestCase() Ansible is not installed')  # in Qt Test's form, for packaging/skipped.sh
     sys.exit(77)  # CTest's word for "skipped"
 ansible.module_utils.__path__.append(os.path.join(sys.argv.pop(), 'module_utils'))
 

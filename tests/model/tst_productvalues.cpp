@@ -210,7 +210,7 @@ private:
 void TestProductValues::initTestCase()
 {
     if (qEnvironmentVariableIsSet("CI"))
-        QVERIFY2(!stockFolder().isEmpty(), "no stock trees: set DAS_SETUP_STOCK");
+        QVERIFY2(!stockFolder().isEmpty(), kMissingStockReason);
 }
 
 void TestProductValues::values_data()

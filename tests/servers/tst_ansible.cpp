@@ -110,7 +110,7 @@ private slots:
         DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
-            QSKIP("the stand-in hosts let root in");
+            QSKIP("only root can start the SSH hosts");
         m_cluster.start();
         const test::CliRun written =
             test::runVerb({u"ansible"_s, path(u"cluster.dasplan"_s), u"--out"_s, path(u"out"_s)});

@@ -98,7 +98,7 @@ private slots:
         DAS_NEEDS_PROGRAM("ansible-playbook");
         DAS_NEEDS_PROGRAM("sshd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
-            QSKIP("the stand-in hosts let root in");
+            QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
             DAS_SKIP_FORBIDDEN("no network of its own may be made here");
         m_network.setHosts("127.0.0.1 localhost\n");

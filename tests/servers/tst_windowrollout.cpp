@@ -119,7 +119,7 @@ private slots:
         DAS_NEEDS_PROGRAM("sshd");
         DAS_NEEDS_PROGRAM("mariadbd");
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
-            QSKIP("the stand-in computers let root in");
+            QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
             DAS_SKIP_FORBIDDEN("no network of its own may be made here");
         m_typist = std::make_unique<test::Typist>();

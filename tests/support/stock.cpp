@@ -15,9 +15,11 @@ QString stockFolder()
 
 QStringList stockTrees()
 {
-    return stockFolder().isEmpty()
-               ? QStringList()
-               : QDir(stockFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    if (stockFolder().isEmpty()) {
+        qInfo("Skipped in part: %s", kMissingStockReason);
+        return {};
+    }
+    return QDir(stockFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
 }
 
 QString testFolder()

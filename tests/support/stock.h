@@ -5,11 +5,17 @@
 
 namespace das::test {
 
+inline constexpr char kMissingStockReason[] =
+    "WSO2's original files are missing. Set DAS_SETUP_STOCK to a folder of unpacked product packs.";
+
 /// The folder with the stock trees: DAS_SETUP_STOCK, else ../shared/stock beside the checkout;
 /// empty where there is none.
 QString stockFolder();
 
-/// The stock trees that are there, such as "wso2das-3.0.0".
+/// Returns the names of the unpacked product packs in stockFolder(), such as "wso2das-3.0.0".
+///
+/// Without that folder the list is empty. The function then logs that the calling test leaves out
+/// some cases, so that packaging/skipped.sh lists the test.
 QStringList stockTrees();
 
 /// The project's `tests` folder.
@@ -25,7 +31,7 @@ QString sourceFolder();
     do {                                                                                           \
         if (das::test::stockFolder().isEmpty()) {                                                  \
             if (qEnvironmentVariableIsSet("CI"))                                                   \
-                QFAIL("no stock trees: set DAS_SETUP_STOCK");                                      \
-            QSKIP("no stock trees: set DAS_SETUP_STOCK to their folder");                          \
+                QFAIL(das::test::kMissingStockReason);                                             \
+            QSKIP(das::test::kMissingStockReason);                                                 \
         }                                                                                          \
     } while (false)

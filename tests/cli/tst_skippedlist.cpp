@@ -1,0 +1,99 @@
+// Tests packaging/skipped.sh, which lists the skipped tests at the end of packaging/test.sh.
+#include "support/stock.h"
+
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+namespace das {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// If this variable is set, the program runs ExampleTest instead of its own tests.
+constexpr char kExampleVariable[] = "DAS_RUN_EXAMPLE_TEST";
+
+} // namespace
+
+/// Produces the real output of Qt Test for each way in which a test can be skipped.
+class ExampleTest : public QObject {
+    Q_OBJECT
+
+private slots:
+    void passes() { QVERIFY(!test::sourceFolder().isEmpty()); }
+    void needs_stock() { DAS_NEEDS_STOCK(); }
+    void loses_cases() { QVERIFY(test::stockTrees().isEmpty()); }
+    void needs_root_data()
+    {
+        QTest::addColumn<int>("number");
+        QTest::newRow("first") << 1;
+        QTest::newRow("second") << 2;
+    }
+    void needs_root() { QSKIP("only root (user 0) can mount"); }
+};
+
+class TestSkippedList : public QObject {
+    Q_OBJECT
+
+private slots:
+    void lists_each_skipped_function_once_under_its_reason()
+    {
+        QCOMPARE(skippedListAfterRunning(QString()),
+                 "Skipped tests, by reason:\n\n  "_ba + test::kMissingStockReason +
+                     "\n"
+                     "    tst_example: loses_cases (some cases)\n"
+                     "    tst_example: needs_stock\n"
+                     "\n"
+                     "  only root (user 0) can mount\n"
+                     "    tst_example: needs_root\n");
+    }
+
+    void reports_that_nothing_was_skipped()
+    {
+        QCOMPARE(skippedListAfterRunning(u"passes"_s), "No test was skipped.\n"_ba);
+    }
+
+private:
+    /// Runs one function of ExampleTest with CTest, or all if `function` is empty, and returns the
+    /// output of the script.
+    static QByteArray skippedListAfterRunning(const QString &function)
+    {
+        const QTemporaryDir folder;
+        QFile tests(folder.filePath(u"CTestTestfile.cmake"_s));
+        if (!tests.open(QIODevice::WriteOnly))
+            return {};
+        tests.write(u"add_test(tst_example [[%1]] %2)\n"_s
+                        .arg(QCoreApplication::applicationFilePath(), function)
+                        .toUtf8());
+        tests.close();
+
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(QLatin1StringView(kExampleVariable), u"1"_s);
+        environment.insert(u"DAS_SETUP_STOCK"_s, folder.filePath(u"missing"_s));
+        environment.remove(u"CI"_s);
+        QProcess shell;
+        shell.setProcessEnvironment(environment);
+        shell.setWorkingDirectory(folder.path());
+        shell.start(u"sh"_s,
+                    {u"-c"_s, u"ctest >/dev/null && sh \"$0\" Testing/Temporary/LastTest.log"_s,
+                     test::sourceFolder() + u"/packaging/skipped.sh"_s});
+        shell.waitForFinished(-1);
+        return shell.readAllStandardOutput();
+    }
+};
+
+} // namespace das
+
+int main(int argc, char **argv)
+{
+    const QCoreApplication application(argc, argv);
+    if (qEnvironmentVariableIsSet(das::kExampleVariable)) {
+        das::ExampleTest example;
+        return QTest::qExec(&example, argc, argv);
+    }
+    das::TestSkippedList test;
+    return QTest::qExec(&test, argc, argv);
+}
+
+#include "tst_skippedlist.moc"
