@@ -31,6 +31,7 @@ add_library(das_services STATIC
     hadoop/hbaseregistry.cpp
     hadoop/hbaseznodes.cpp
     hadoop/hdfsprobe.cpp
+    hadoop/namenode.cpp
     hadoop/zookeeperhandshake.cpp
     hadoop/zookeeperprobe.cpp
     hadoop/zookeepersession.cpp

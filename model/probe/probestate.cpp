@@ -32,20 +32,24 @@ QString hostOf(const QString &target)
     return host.isEmpty() ? target : host;
 }
 
-/// Reports of one target of one probe, which stand or fall together; never empty.
-using Target = QList<ProbeReport>;
+/// One server or host name that a connection test has checked, with the reports of all its checks.
+struct TestedTarget {
+    QString probe;              ///< The ID of the connection test, such as "zookeeper".
+    QString target;             ///< The host name, with the port if the target is a server.
+    QList<ProbeReport> reports; ///< Never empty.
+};
 
-QList<Target> targetsOf(const QList<ProbeReport> &reports)
+QList<TestedTarget> groupByTarget(const QList<ProbeReport> &reports)
 {
-    QList<Target> targets;
+    QList<TestedTarget> targets;
     for (const ProbeReport &report : reports) {
-        const auto found = std::ranges::find_if(targets, [&report](const Target &target) {
-            return target.first().probe == report.probe && target.first().target == report.target;
+        const auto found = std::ranges::find_if(targets, [&report](const TestedTarget &tested) {
+            return tested.probe == report.probe && tested.target == report.target;
         });
         if (found != targets.end())
-            found->append(report);
+            found->reports.append(report);
         else
-            targets.append(Target{report});
+            targets.append({report.probe, report.target, {report}});
     }
     return targets;
 }
@@ -87,15 +91,15 @@ void fold(ElementState &element, const ProbeReport &worst)
 }
 
 /// A quorum holds while most of its members do: then the service only deserves a look.
-void foldQuorum(TopologyState &state, const QList<Target> &members)
+void foldQuorum(TopologyState &state, const QList<TestedTarget> &members)
 {
-    const auto isDown = [](const Target &member) {
-        return worstStatus(member) == ProbeStatus::Failed;
+    const auto isDown = [](const TestedTarget &member) {
+        return worstStatus(member.reports) == ProbeStatus::Failed;
     };
     const auto down = std::ranges::count_if(members, isDown);
     ElementState &hbase = state.elements[kHBaseBox];
-    for (const Target &member : members) {
-        ProbeReport worst = *worstReport(member);
+    for (const TestedTarget &member : members) {
+        ProbeReport worst = *worstReport(member.reports);
         // That its quorum answers does not prove HBase.
         if (worst.status == ProbeStatus::Passed || worst.status == ProbeStatus::Skipped)
             continue;
@@ -103,7 +107,8 @@ void foldQuorum(TopologyState &state, const QList<Target> &members)
             worst.status = ProbeStatus::Warned;
         fold(hbase, worst);
     }
-    const bool isGone = !members.isEmpty() && std::ranges::all_of(members, isUnreachable);
+    const bool isGone =
+        !members.isEmpty() && std::ranges::all_of(members, isUnreachable, &TestedTarget::reports);
     hbase.reachable = hbase.reachable && !isGone;
 }
 
@@ -145,24 +150,24 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
                           const QList<ProbeReport> &reports)
 {
     const QStringList nodeIds = nodeBoxIds(plan);
-    QList<Target> members;
-    for (const Target &target : targetsOf(reports)) {
-        const ProbeReport &worst = *worstReport(target);
+    QList<TestedTarget> members;
+    for (const TestedTarget &target : groupByTarget(reports)) {
+        const ProbeReport &worst = *worstReport(target.reports);
         const QString id = elementOf(worst, plan, nodeIds);
         if (id.isEmpty())
             continue;
         ElementState &element = state.elements[id];
         fold(element, worst);
-        if (worst.probe == "hosts"_L1) // says nothing about the service of a name
+        if (target.probe == "hosts"_L1) // says nothing about the service of a name
             continue;
-        element.reachable = element.reachable && !isUnreachable(target);
+        element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
-            element.version = versionIn(target);
-        for (const ProbeReport &report : target) {
+            element.version = versionIn(target.reports);
+        for (const ProbeReport &report : target.reports) {
             if (element.product.isEmpty())
                 element.product = report.facts.value(u"product"_s).toString();
         }
-        if (worst.probe == "zookeeper"_L1)
+        if (target.probe == "zookeeper"_L1)
             members.append(target);
     }
     foldQuorum(state, members);

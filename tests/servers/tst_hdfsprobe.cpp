@@ -1,4 +1,4 @@
-#include "probe/hadoop/hadooprpc.h"
+#include "probe/hadoop/namenode.h"
 #include "probe/probecatalog.h"
 #include "probe/proberunner.h"
 #include "support/fakenamenode.h"

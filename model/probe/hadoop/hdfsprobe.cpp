@@ -1,5 +1,5 @@
 #include "probe/blocking.h"
-#include "probe/hadoop/hadooprpc.h"
+#include "probe/hadoop/namenode.h"
 #include "probe/probecatalog.h"
 
 #include "probe/hostaddress.h"

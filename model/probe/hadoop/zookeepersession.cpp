@@ -11,32 +11,40 @@
 
 namespace das {
 
+/// The response of ZooKeeper to one request.
+struct ZooKeeperAnswer {
+    int code = ZOK;            ///< ZOK, or an error code of libzookeeper.
+    QByteArray data = {};      ///< The content of the znode, if it was requested.
+    QStringList children = {}; ///< The names of the znode's children, if they were requested.
+};
+
 namespace {
 
 constexpr int kSessionTimeoutMs = 4000;
 
-/// The code and the parts of the answer to one question.
-using Answer = std::promise<std::pair<int, QByteArrayList>>;
+using AnswerPromise = std::promise<ZooKeeperAnswer>;
 
-/// libzookeeper answers each question once, at the latest when its session is closed.
-void deliver(const void *context, int code, const QByteArrayList &parts)
+/// Fulfils and deletes the AnswerPromise that was passed to libzookeeper as `context`. The library
+/// completes each request exactly once, at the latest when the session is closed.
+void deliver(const void *context, const ZooKeeperAnswer &answer)
 {
-    // It hands back as const what it was given.
-    const std::unique_ptr<Answer> answer(static_cast<Answer *>(const_cast<void *>(context)));
-    answer->set_value({code, parts});
+    const std::unique_ptr<AnswerPromise> promise(
+        static_cast<AnswerPromise *>(const_cast<void *>(context)));
+    promise->set_value(answer);
 }
 
 void dataArrived(int code, const char *value, int size, const Stat *, const void *context)
 {
-    deliver(context, code, {code == ZOK && size > 0 ? QByteArray(value, size) : QByteArray()});
+    const bool hasData = code == ZOK && size > 0;
+    deliver(context, {.code = code, .data = hasData ? QByteArray(value, size) : QByteArray()});
 }
 
 void namesArrived(int code, const String_vector *names, const void *context)
 {
-    QByteArrayList parts;
+    QStringList children;
     for (int i = 0; code == ZOK && names != nullptr && i < names->count; ++i)
-        parts.append(names->data[i]);
-    deliver(context, code, parts);
+        children.append(QString::fromUtf8(names->data[i]));
+    deliver(context, {.code = code, .children = children});
 }
 
 void stateChanged(zhandle_t *, int type, int state, const char *, void *connected)
@@ -77,13 +85,13 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
     return {};
 }
 
-Result<std::optional<QByteArrayList>>
+Result<std::optional<ZooKeeperAnswer>>
 ZooKeeperSession::answerTo(const QString &path, const std::function<int(const void *context)> &ask)
 {
-    auto *answer = new Answer;
-    auto future = answer->get_future();
-    if (const int refused = ask(answer); refused != ZOK)
-        deliver(answer, refused, {});
+    auto *promise = new AnswerPromise;
+    auto future = promise->get_future();
+    if (const int refused = ask(promise); refused != ZOK)
+        deliver(promise, {.code = refused});
     if (!m_run.waitUntil([&future](int ms) {
             return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
         })) {
@@ -91,16 +99,16 @@ ZooKeeperSession::answerTo(const QString &path, const std::function<int(const vo
         return fail(Text::tr("ZooKeeper did not respond for %1 within %2")
                         .arg(path, secondsText(m_run.budget())));
     }
-    const auto [code, parts] = future.get();
-    m_isForbidden = code == ZNOAUTH;
-    if (code == ZNONODE)
+    const ZooKeeperAnswer answer = future.get();
+    m_isForbidden = answer.code == ZNOAUTH;
+    if (answer.code == ZNONODE)
         return std::nullopt;
     if (m_isForbidden)
         return fail(Text::tr("ZooKeeper denies access to %1").arg(path));
-    if (code != ZOK)
-        return fail(
-            Text::tr("ZooKeeper cannot read %1: %2").arg(path, QString::fromUtf8(zerror(code))));
-    return parts;
+    if (answer.code != ZOK)
+        return fail(Text::tr("ZooKeeper cannot read %1: %2")
+                        .arg(path, QString::fromUtf8(zerror(answer.code))));
+    return answer;
 }
 
 Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
@@ -109,7 +117,7 @@ Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
         return zoo_aget(m_handle, path.toUtf8().constData(), 0, dataArrived, context);
     });
     return answer.map(
-        [](const auto &parts) { return parts ? std::optional(parts->first()) : std::nullopt; });
+        [](const auto &znode) { return znode ? std::optional(znode->data) : std::nullopt; });
 }
 
 Result<std::optional<QStringList>> ZooKeeperSession::children(const QString &path)
@@ -117,12 +125,8 @@ Result<std::optional<QStringList>> ZooKeeperSession::children(const QString &pat
     const auto answer = answerTo(path, [&](const void *context) {
         return zoo_aget_children(m_handle, path.toUtf8().constData(), 0, namesArrived, context);
     });
-    if (!answer || !*answer)
-        return answer.map([](const auto & /*none*/) { return std::optional<QStringList>(); });
-    QStringList names;
-    for (const QByteArray &name : **answer)
-        names.append(QString::fromUtf8(name));
-    return names;
+    return answer.map(
+        [](const auto &znode) { return znode ? std::optional(znode->children) : std::nullopt; });
 }
 
 } // namespace das

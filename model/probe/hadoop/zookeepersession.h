@@ -14,6 +14,8 @@ struct _zhandle; // NOLINT(bugprone-reserved-identifier): libzookeeper's name
 
 namespace das {
 
+struct ZooKeeperAnswer;
+
 /// A session with one ZooKeeper server, on libzookeeper; keeps to the budget of its run.
 class ZooKeeperSession {
 public:
@@ -32,7 +34,7 @@ public:
 
 private:
     /// Waits for the answer to what `ask` starts with the context that it is given.
-    Result<std::optional<QByteArrayList>>
+    Result<std::optional<ZooKeeperAnswer>>
     answerTo(const QString &path, const std::function<int(const void *context)> &ask);
 
     ProbeRun &m_run;

@@ -189,13 +189,24 @@ const QString kReverse = u"reverse"_s;
 const QString kLoopback = u"loopback"_s;
 const QString kPorts = u"ports"_s;
 
-/// `unanswered`: how many names in a row got no answer, among all tasks of one plan. Where this
-/// machine's resolver answers nobody, a thousand names would each wait for it in vain.
-ResolvedName resolve(const QString &name, const ProbeRun &run, std::atomic<int> &unanswered)
+/// Resolves host names for all tasks of one plan, which run in parallel.
+///
+/// If the name server of this computer does not respond, every lookup waits for the full timeout.
+/// After several timeouts in a row, the remaining names are reported as unanswered at once.
+class SharedResolver {
+public:
+    ResolvedName resolve(const QString &name, const ProbeRun &run);
+
+private:
+    static constexpr int kMaxTimeoutsInARow = 16;
+
+    std::atomic<int> m_timeoutsInARow = 0;
+};
+
+ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
 {
-    constexpr int kEnough = 16; // then no name gets one
     ResolvedName resolved;
-    if (unanswered >= kEnough) {
+    if (m_timeoutsInARow >= kMaxTimeoutsInARow) {
         resolved.isAnswered = false;
         return resolved;
     }
@@ -205,17 +216,17 @@ ResolvedName resolve(const QString &name, const ProbeRun &run, std::atomic<int> 
         resolved.problem = addresses.error().message;
     resolved.isAnswered = run.remainingMs() > 0;
     if (resolved.isAnswered)
-        unanswered = 0;
+        m_timeoutsInARow = 0;
     else if (!run.isCancelled())
-        ++unanswered;
+        ++m_timeoutsInARow;
     if (!resolved.addresses.isEmpty())
         resolved.reverse = resolveAddress(resolved.addresses.first(), run).value_or(QString());
     return resolved;
 }
 
-void testName(const PlanName &name, std::atomic<int> &unanswered, ProbeRun &run)
+void testName(const PlanName &name, SharedResolver &resolver, ProbeRun &run)
 {
-    const ResolvedName resolved = resolve(name.name, run, unanswered);
+    const ResolvedName resolved = resolver.resolve(name.name, run);
     if (run.isCancelled())
         return run.skipRest(Text::tr("Stopped"));
     QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(resolved.addresses)}};
@@ -283,7 +294,7 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
         facts);
 }
 
-ProbeTask nameTask(const PlanName &name, const std::shared_ptr<std::atomic<int>> &unanswered)
+ProbeTask nameTask(const PlanName &name, const std::shared_ptr<SharedResolver> &resolver)
 {
     return {kProbe,
             name.name,
@@ -293,15 +304,15 @@ ProbeTask nameTask(const PlanName &name, const std::shared_ptr<std::atomic<int>>
              {kLoopback, Text::tr("Loopback")}},
             {},
             {},
-            [name, unanswered](ProbeRun &run) { testName(name, *unanswered, run); }};
+            [name, resolver](ProbeRun &run) { testName(name, *resolver, run); }};
 }
 
 QList<ProbeTask> hostsTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    const auto unanswered = std::make_shared<std::atomic<int>>(0);
+    const auto resolver = std::make_shared<SharedResolver>();
     for (const PlanName &name : namesOfPlan(input.plan))
-        tasks.append(nameTask(name, unanswered));
+        tasks.append(nameTask(name, resolver));
     if (input.profile == nullptr)
         return tasks;
     const QList<QHostAddress> own = QNetworkInterface::allAddresses();
