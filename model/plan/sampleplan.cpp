@@ -17,33 +17,32 @@ NodePlan newNode(const QString &id, Roles roles, const QString &ip)
     return node;
 }
 
-/// The seven nodes of the guide, with the addresses of its member list.
+/// Returns the seven nodes of WSO2's guide, in the order of its member list.
 QList<NodePlan> fullyDistributedNodes()
 {
-    return {newNode(u"receiver1"_s, Role::Receiver, u"192.168.48.205"_s),
-            newNode(u"receiver2"_s, Role::Receiver, u"192.168.48.21"_s),
-            newNode(u"analyzer1"_s, Role::Analyzer, u"192.168.48.22"_s),
-            newNode(u"analyzer2"_s, Role::Analyzer, u"192.168.48.23"_s),
-            newNode(u"indexer1"_s, Role::Indexer, u"192.168.48.24"_s),
-            newNode(u"indexer2"_s, Role::Indexer, u"192.168.48.25"_s),
-            newNode(u"dashboard"_s, Role::Dashboard, u"192.168.48.26"_s)};
+    return {newNode(u"receiver1"_s, Role::Receiver, u"192.0.2.205"_s),
+            newNode(u"receiver2"_s, Role::Receiver, u"192.0.2.21"_s),
+            newNode(u"analyzer1"_s, Role::Analyzer, u"192.0.2.22"_s),
+            newNode(u"analyzer2"_s, Role::Analyzer, u"192.0.2.23"_s),
+            newNode(u"indexer1"_s, Role::Indexer, u"192.0.2.24"_s),
+            newNode(u"indexer2"_s, Role::Indexer, u"192.0.2.25"_s),
+            newNode(u"dashboard"_s, Role::Dashboard, u"192.0.2.26"_s)};
 }
 
 QList<NodePlan> minimumHaNodes()
 {
     const Roles all = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
-    return {newNode(u"node1"_s, all, u"172.18.1.217"_s),
-            newNode(u"node2"_s, all, u"172.18.1.218"_s)};
+    return {newNode(u"node1"_s, all, u"192.0.2.217"_s), newNode(u"node2"_s, all, u"192.0.2.218"_s)};
 }
 
 QList<NodePlan> customNodes()
 {
     const Roles intake = Role::Receiver | Role::Indexer;
     const Roles evaluation = Role::Analyzer | Role::Dashboard;
-    return {newNode(u"intake1"_s, intake, u"192.168.48.21"_s),
-            newNode(u"intake2"_s, intake, u"192.168.48.22"_s),
-            newNode(u"evaluation1"_s, evaluation, u"192.168.48.23"_s),
-            newNode(u"evaluation2"_s, evaluation, u"192.168.48.24"_s)};
+    return {newNode(u"intake1"_s, intake, u"192.0.2.21"_s),
+            newNode(u"intake2"_s, intake, u"192.0.2.22"_s),
+            newNode(u"evaluation1"_s, evaluation, u"192.0.2.23"_s),
+            newNode(u"evaluation2"_s, evaluation, u"192.0.2.24"_s)};
 }
 
 QList<NodePlan> sampleNodes(Pattern pattern)
@@ -76,7 +75,7 @@ NodePlan completed(NodePlan node, const QString &productId)
     const QString prefix = productKey(productId);
     // That of the pack (facts: ports, port offset).
     node.portOffset = isAnalyticsServer(productId) ? 0 : 1;
-    node.hostName = prefix + u".qa.wso2."_s + node.id;
+    node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;
     node.database = prefix + node.id;
     node.home = u"/home/"_s + node.id + u'/' + productId;
@@ -87,7 +86,7 @@ NodePlan completed(NodePlan node, const QString &productId)
 void addDatabases(ClusterPlan &plan)
 {
     DatabaseConnection &connection = plan.connection();
-    connection.host = u"10.100.7.53"_s;
+    connection.host = u"192.0.2.53"_s;
     connection.user = u"root"_s;
     changeType(connection, defaultDatabaseType());
     for (const SharedDatabase &shared : sharedDatabases()) {
@@ -102,16 +101,16 @@ void addDatabases(ClusterPlan &plan)
 void addHBase(ClusterPlan &plan)
 {
     plan.eventStore.kind = EventStoreKind::HBase;
-    plan.eventStore.hbaseMaster = u"das300-hdfs-master:60000"_s;
-    plan.eventStore.zookeeperQuorum = {u"das300-hdfs-master"_s, u"das300-hdfs-slave1"_s,
-                                       u"das300-hdfs-slave2"_s};
+    plan.eventStore.hbaseMaster = u"hbase1.example.com:60000"_s;
+    plan.eventStore.zookeeperQuorum = {u"hbase1.example.com"_s, u"hbase2.example.com"_s,
+                                       u"hbase3.example.com"_s};
     if (plan.product == "wso2das-3.0.0"_L1) {
-        plan.eventStore.hdfs = u"hdfs://das300-hdfs-master:9000"_s;
+        plan.eventStore.hdfs = u"hdfs://hbase1.example.com:9000"_s;
         plan.eventStore.dfsDataDir = u"/dfs/data"_s;
     }
-    plan.hosts = {{u"das300-hdfs-master"_s, u"192.168.48.167"_s},
-                  {u"das300-hdfs-slave1"_s, u"192.168.48.168"_s},
-                  {u"das300-hdfs-slave2"_s, u"192.168.48.172"_s}};
+    plan.hosts = {{u"hbase1.example.com"_s, u"192.0.2.167"_s},
+                  {u"hbase2.example.com"_s, u"192.0.2.168"_s},
+                  {u"hbase3.example.com"_s, u"192.0.2.172"_s}};
 }
 
 } // namespace

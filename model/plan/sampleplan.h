@@ -4,8 +4,11 @@
 
 namespace das {
 
-/// A complete plan of the pattern for the product with that id; by default the seven nodes of the
-/// guide "DAS fully distributed", members 192.168.48.205 and .21 to .26.
+/// Returns a complete plan with the given deployment pattern and product. The fully distributed
+/// plan has the seven nodes of WSO2's guide "DAS fully distributed".
+///
+/// All addresses and host names are reserved for documentation (RFC 5737, RFC 2606), so that
+/// testing or deploying the unchanged plan cannot reach anybody's hosts.
 ClusterPlan samplePlan(Pattern pattern, const QString &productId);
 
 } // namespace das

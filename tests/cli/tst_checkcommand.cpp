@@ -127,7 +127,7 @@ void TestCheckCommand::anErrorIsTheAnswerNo()
     QCOMPARE(result.exitCode, int(ExitNo));
     QVERIFY2(result.out.contains(
                  "error  cluster.port.shared  nodes/4/port  receiver1 and indexer1 have the same "
-                 "address and port, 192.168.48.205:4000. Use port 4001 for indexer1\n"),
+                 "address and port, 192.0.2.205:4000. Use port 4001 for indexer1\n"),
              result.out.constData());
 }
 

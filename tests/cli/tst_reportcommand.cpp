@@ -56,7 +56,7 @@ private slots:
         }
         for (const QString &text :
              {u"WSO2 DAS 3.0.0"_s, u"7 nodes"_s, u"Cluster 4000. HTTPS 9443"_s, u"regdb"_s,
-              u"MySQL, 10.100.7.53:3306"_s, u"das300-hdfs-master"_s})
+              u"MySQL, 192.0.2.53:3306"_s, u"hbase1.example.com"_s})
             QVERIFY2(texts.contains(text), qPrintable(text));
     }
 

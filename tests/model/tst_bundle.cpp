@@ -244,8 +244,7 @@ private slots:
         const QByteArray readme = fileOf(files, u"das-setup/README.md"_s);
         QVERIFY(readme.contains("apply.sh " + node.home.toUtf8()));
         QVERIFY(readme.contains("-receiverNode start"));
-        QVERIFY(
-            fileOf(files, u"das-setup/hosts"_s).contains("192.168.48.167 das300-hdfs-master\n"));
+        QVERIFY(fileOf(files, u"das-setup/hosts"_s).contains("192.0.2.167 hbase1.example.com\n"));
         const QJsonObject manifest =
             QJsonDocument::fromJson(fileOf(files, u"das-setup/manifest.json"_s)).object();
         QCOMPARE(manifest[u"product"_s].toString(), profile().id);

@@ -15,7 +15,7 @@ namespace {
 const QString kMaster = u"repository/conf/datasources/master-datasources.xml"_s;
 const QString kMetrics = u"repository/conf/datasources/metrics-datasources.xml"_s;
 const QString kUsers = u"repository/conf/user-mgt.xml"_s;
-const QString kServer = u"jdbc:mysql://10.100.7.53:3306/reports"_s;
+const QString kServer = u"jdbc:mysql://192.0.2.53:3306/reports"_s;
 
 Homes pair()
 {

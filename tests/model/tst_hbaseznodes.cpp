@@ -18,8 +18,8 @@ private slots:
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("host");
         QTest::addColumn<int>("port");
-        QTest::newRow("name") << u"das300-hdfs-slave1,16020,1450000000000"_s
-                              << u"das300-hdfs-slave1"_s << 16020;
+        QTest::newRow("name") << u"hbase2.example.com,16020,1450000000000"_s
+                              << u"hbase2.example.com"_s << 16020;
         QTest::newRow("address") << u"10.0.0.7,60020,1"_s << u"10.0.0.7"_s << 60020;
         QTest::newRow("no start code") << u"host,16020"_s << QString() << 0;
         QTest::newRow("port too large") << u"host,70000,1"_s << QString() << 0;

@@ -103,15 +103,15 @@ const QList<Shape> &shapes()
          }},
         {"two database hosts",
          [](Homes &homes, const QString &conf) {
-             everywhere(homes, conf, u"10\\.100\\.7\\.53:3306"_s, u"db1:3306,db2:3307"_s);
+             everywhere(homes, conf, u"192\\.0\\.2\\.53:3306"_s, u"db1:3306,db2:3307"_s);
          }},
         {"host of a container",
          [](Homes &homes, const QString &conf) {
-             everywhere(homes, conf, u"10\\.100\\.7\\.53"_s, u"mysql_db"_s);
+             everywhere(homes, conf, u"192\\.0\\.2\\.53"_s, u"mysql_db"_s);
          }},
         {"PostgreSQL",
          [](Homes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://10\\.100\\.7\\.53:3306"_s,
+             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                         u"jdbc:postgresql://pg.example:5432"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
                  homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
@@ -166,8 +166,8 @@ const QList<Shape> &shapes()
          }},
         {"own registry on each node's machine",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMaster, u"10\\.100\\.7\\.53(:3306/[a-z]+node\\d)"_s,
-                           u"172.18.1.%n\\1"_s);
+             homes.editAll(conf + kMaster, u"192\\.0\\.2\\.53(:3306/[a-z]+node\\d)"_s,
+                           u"192.0.2.%n\\1"_s);
          }},
         {"SQL Server as Azure writes it",
          [](Homes &homes, const QString &conf) {
@@ -180,7 +180,7 @@ const QList<Shape> &shapes()
          }},
         {"PostgreSQL with the account in the URL",
          [](Homes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://10\\.100\\.7\\.53:3306/(\\w+)"_s,
+             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                         u"jdbc:postgresql://pg.example:5432/\\1?user=alice"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
                  homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
@@ -188,7 +188,7 @@ const QList<Shape> &shapes()
          }},
         {"schemas of one database",
          [](Homes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://10\\.100\\.7\\.53:3306/(\\w+)"_s,
+             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306/(\\w+)"_s,
                         u"jdbc:postgresql://pg.example:5432/one?currentSchema=\\1"_s);
              for (const QString &file : {kMaster, kMetrics, kStores})
                  homes.editAll(conf + file, u"com\\.mysql\\.jdbc\\.Driver"_s,
@@ -204,7 +204,7 @@ const QList<Shape> &shapes()
          }},
         {"hosts that the driver chooses among",
          [](Homes &homes, const QString &conf) {
-             everywhere(homes, conf, u"jdbc:mysql://10\\.100\\.7\\.53:3306"_s,
+             everywhere(homes, conf, u"jdbc:mysql://192\\.0\\.2\\.53:3306"_s,
                         u"jdbc:mysql:loadbalance://db1,db2"_s);
          }},
         {"URLs without a port",
@@ -216,12 +216,12 @@ const QList<Shape> &shapes()
          }},
         {"metrics on another server",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + kMetrics, u"10\\.100\\.7\\.53:3306"_s, u"metrics.example:3310"_s);
+             homes.editAll(conf + kMetrics, u"192\\.0\\.2\\.53:3306"_s, u"metrics.example:3310"_s);
          }},
         {"nodes named by DNS",
          [](Homes &homes, const QString &conf) {
              for (const QString &file : {u"axis2/axis2.xml"_s, u"event-processor.xml"_s})
-                 homes.editAll(conf + file, u"172\\.18\\.1\\.21([78])"_s, u"das-\\1.example.com"_s);
+                 homes.editAll(conf + file, u"192\\.0\\.2\\.21([78])"_s, u"das-\\1.example.com"_s);
          }},
         {"own registry and metrics in H2, as the guide leaves them",
          [](Homes &homes, const QString &conf) {
@@ -265,9 +265,9 @@ const QList<Shape> &shapes()
                            u"jdbc:h2:repository/database/WSO2METRICS_DB"_s);
              homes.editAll(conf + u"axis2/axis2.xml"_s, u">wka<"_s, u">kubernetes<"_s);
              homes.editAll(conf + u"axis2/axis2.xml"_s, u"(?s)\\s*<members>.*?</members>"_s, {});
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"172\\.18\\.1\\.21[78]"_s, u"127.0.0.1"_s);
+             homes.editAll(conf + u"axis2/axis2.xml"_s, u"192\\.0\\.2\\.21[78]"_s, u"127.0.0.1"_s);
              const QString modes = conf + u"event-processor.xml"_s;
-             homes.editAll(modes, u"172\\.18\\.1\\.21[78]"_s, u"wso2apim-analytics-%n"_s);
+             homes.editAll(modes, u"192\\.0\\.2\\.21[78]"_s, u"wso2apim-analytics-%n"_s);
              homes.editAll(modes, u">11002<"_s, u">11000<"_s);
              homes.editAll(conf + u"analytics/spark/spark-defaults.conf"_s,
                            u"(?m)^carbon\\.spark\\.master\\s+\\S+$"_s,
@@ -293,12 +293,12 @@ const QList<Shape> &shapes()
          }},
         {"a range of members",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>172\\.18\\.1\\.21[78]"_s,
-                           u"<hostName>172.18.1.200-220"_s);
+             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>192\\.0\\.2\\.21[78]"_s,
+                           u"<hostName>192.0.2.200-220"_s);
          }},
         {"members from the environment",
          [](Homes &homes, const QString &conf) {
-             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>172\\.18\\.1\\.21([78])"_s,
+             homes.editAll(conf + u"axis2/axis2.xml"_s, u"<hostName>192\\.0\\.2\\.21([78])"_s,
                            u"<hostName>${MEMBER_\\1}"_s);
          }},
         {"load balancer's name on both nodes",
@@ -441,7 +441,7 @@ private slots:
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMaster, kMetrics, kStores})
-            homes.edit(1, u"repository/conf/"_s + file, u"10\\.100\\.7\\.53"_s, u"192.0.2.60"_s);
+            homes.edit(1, u"repository/conf/"_s + file, u"192\\.0\\.2\\.53"_s, u"192.0.2.60"_s);
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         QCOMPARE(textsOf(*imported, Severity::Error).size(), 1);

@@ -170,7 +170,7 @@ private slots:
         row("domain", kAnalyzer2, kAxis2, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s,
             u"import.domain"_s);
         row("member missing", kAnalyzer2, kAxis2,
-            u"<member>\\s*<hostName>192\\.168\\.48\\.26</hostName>\\s*<port>4000</port>\\s*</member>"_s,
+            u"<member>\\s*<hostName>192\\.0\\.2\\.26</hostName>\\s*<port>4000</port>\\s*</member>"_s,
             u"<!-- -->"_s, u"import.member.missing"_s, u"<members>"_s);
         row("member unknown", kAnalyzer2, kAxis2, u"</members>"_s,
             u"<member><hostName>10.0.0.1</hostName><port>4000</port></member></members>"_s,
@@ -185,8 +185,8 @@ private slots:
         row("database", kAnalyzer2, kMaster, u"/regdb<"_s, u"/regdb2<"_s, u"import.database"_s);
         row("own database of another", kAnalyzer2, kMaster, u"/dasanalyzer2<"_s,
             u"/dasanalyzer1<"_s, u"node.database.shared"_s);
-        row("MySQL host", kAnalyzer2, kMaster, u"10\\.100\\.7\\.53:3306/userdb"_s,
-            u"10.100.7.54:3306/userdb"_s, u"import.mysql.host"_s);
+        row("MySQL host", kAnalyzer2, kMaster, u"192\\.0\\.2\\.53:3306/userdb"_s,
+            u"192.0.2.54:3306/userdb"_s, u"import.mysql.host"_s);
         row("MySQL port", kAnalyzer2, kMetrics, u":3306/"_s, u":3307/"_s, u"import.mysql.port"_s);
         row("MySQL user", kAnalyzer2, kMetrics, u"<username>root"_s, u"<username>das"_s,
             u"import.mysql.user"_s);
@@ -195,18 +195,18 @@ private slots:
         row("password in the URL", kAnalyzer2, kMaster, u"/userdb<"_s,
             u"/userdb?password=hunter2<"_s, u"mysql.url-options.secret"_s);
         row("placeholder of the guide", kAnalyzer2, kMaster,
-            u"jdbc:mysql://10\\.100\\.7\\.53:3306/userdb"_s,
+            u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
             u"jdbc:mysql://[MySQL DB url]:[port]/userdb"_s, u"import.database.url"_s);
         row("URL of another form", kAnalyzer2, kMaster,
-            u"jdbc:mysql://10\\.100\\.7\\.53:3306/userdb"_s,
-            u"jdbc:mysql://root:hunter2@10.100.7.53:3306/userdb"_s, u"import.database.url"_s);
+            u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
+            u"jdbc:mysql://root:hunter2@192.0.2.53:3306/userdb"_s, u"import.database.url"_s);
         row("user in the vault", kAnalyzer2, kMetrics, u"<username>root"_s,
             u"<username svns:secretAlias=\"a\">x"_s, u"import.vault"_s);
         row("driver class", kAnalyzer2, kMetrics, u"com\\.mysql\\.jdbc\\.Driver"_s,
             u"com.mysql.cj.jdbc.Driver"_s, u"import.mysql.driver"_s);
-        row("H2", kAnalyzer2, kMetrics, u"jdbc:mysql://10\\.100\\.7\\.53:3306/metrics"_s,
+        row("H2", kAnalyzer2, kMetrics, u"jdbc:mysql://192\\.0\\.2\\.53:3306/metrics"_s,
             u"jdbc:h2:repository/database/M"_s, u"import.database.own-file"_s);
-        row("H2 for all", kAnalyzer2, kMaster, u"jdbc:mysql://10\\.100\\.7\\.53:3306/userdb"_s,
+        row("H2 for all", kAnalyzer2, kMaster, u"jdbc:mysql://192\\.0\\.2\\.53:3306/userdb"_s,
             u"jdbc:h2:repository/database/U"_s, u"import.database.embedded"_s);
         row("datasource missing", kAnalyzer2, kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/Nothing"_s,
             u"import.datasource.missing"_s);
@@ -264,18 +264,18 @@ private slots:
             u"carbon.spark.master.count 1"_s, u"import.spark.master-count"_s);
         row("store", kAnalyzer2, kStores, u"hbase\\.HBaseAnalyticsRecordStore"_s,
             u"rdbms.RDBMSAnalyticsRecordStore"_s, u"import.store.kind"_s);
-        row("quorum", kAnalyzer2, kSources, u",das300-hdfs-slave2<"_s, u",das300-hdfs-slave3<"_s,
+        row("quorum", kAnalyzer2, kSources, u",hbase3.example.com<"_s, u",hbase4.example.com<"_s,
             u"import.hbase.quorum"_s);
-        row("HBase master", kAnalyzer2, kSources, u"<value>das300-hdfs-master:60000"_s,
-            u"<value>das300-hdfs-slave1:60000"_s, u"import.hbase.master"_s);
-        row("HDFS", kAnalyzer2, kSources, u"hdfs://das300-hdfs-master:9000"_s,
-            u"hdfs://das300-hdfs-master:9001"_s, u"import.hdfs.url"_s);
+        row("HBase master", kAnalyzer2, kSources, u"<value>hbase1.example.com:60000"_s,
+            u"<value>hbase2.example.com:60000"_s, u"import.hbase.master"_s);
+        row("HDFS", kAnalyzer2, kSources, u"hdfs://hbase1.example.com:9000"_s,
+            u"hdfs://hbase1.example.com:9001"_s, u"import.hdfs.url"_s);
         row("provider in a comment", kAnalyzer2, kSources,
             u"<provider>org\\.wso2\\.carbon\\.datasource\\.reader\\.hadoop\\.HBaseDataSourceReader</provider>"_s,
             u"<!-- -->"_s, u"import.provider.missing"_s, u"<providers>"_s);
         row("receiver without HA", kReceiver2, kModes, u"name=\"HA\" enable=\"true\""_s,
             u"name=\"HA\" enable=\"false\""_s, u"import.ha.off"_s);
-        row("HA address", kReceiver2, kModes, u"<hostName>192\\.168\\.48\\.21<"_s,
+        row("HA address", kReceiver2, kModes, u"<hostName>192\\.0\\.2\\.21<"_s,
             u"<hostName>0.0.0.0<"_s, u"import.ha.host"_s);
     }
 
@@ -423,7 +423,7 @@ private slots:
     void a_loopback_address_is_named_where_it_stands()
     {
         Homes homes(sevenNodes());
-        homes.edit(kAnalyzer2, kAxis2, u"localMemberHost\">192\\.168\\.48\\.23"_s,
+        homes.edit(kAnalyzer2, kAxis2, u"localMemberHost\">192\\.0\\.2\\.23"_s,
                    u"localMemberHost\">127.0.0.1"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
@@ -530,10 +530,10 @@ private slots:
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edited[node]->files.remove(kStores);
             homes.edited[node]->files.remove(kModes);
-            homes.edit(node, kRegistry, u"10\\.100\\.7\\.53:3306/"_s, u"10.100.7.53:3306:3306/"_s);
+            homes.edit(node, kRegistry, u"192\\.0\\.2\\.53:3306/"_s, u"192.0.2.53:3306:3306/"_s);
         }
-        homes.edit(kReceiver1, kAxis2,
-                   u"<member>\\s*<hostName>192\\.168\\.48\\.26<[^z]*?</member>"_s, u"<!-- -->"_s);
+        homes.edit(kReceiver1, kAxis2, u"<member>\\s*<hostName>192\\.0\\.2\\.26<[^z]*?</member>"_s,
+                   u"<!-- -->"_s);
         const auto imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
         const QStringList rules = rulesOf(*imported);
@@ -555,7 +555,7 @@ private slots:
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
             homes.edit(node, conf + u"event-processor.xml"_s, u"name=\"Single\" enable=\"false\""_s,
                        u"name=\"Single\" enable=\"true\""_s);
-            homes.edit(node, conf + u"registry.xml"_s, u"10\\.100\\.7\\.53:"_s, u"localhost:"_s);
+            homes.edit(node, conf + u"registry.xml"_s, u"192\\.0\\.2\\.53:"_s, u"localhost:"_s);
             homes.edit(node, conf + u"analytics/spark/spark-defaults.conf"_s,
                        u"(?m)^carbon\\.das\\.symbolic\\.link\\s+"_s, u"carbon.das.symbolic.link"_s);
         }

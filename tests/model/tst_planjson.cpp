@@ -249,7 +249,7 @@ void TestPlanJson::aWrongPlanIsRefused_data()
     row("something behind the end", sampleJson() + "\n{}",
         u"not valid JSON: "_s.prepend(QString::number(sampleJson().count('\n') + 2) + u": "_s));
     row("NUL byte", QByteArray("{\n\0}", 4), u"2: not valid JSON: it contains a NUL byte"_s);
-    row("not UTF-8", replaced("10.100.7.53", "\xff"), u"8: not valid JSON: "_s);
+    row("not UTF-8", replaced("192.0.2.53", "\xff"), u"8: not valid JSON: "_s);
     row("too deep", QByteArray(100, '['), u"1: not valid JSON: nested too deeply"_s);
     row("too long", '"' + QByteArray(100 * 1024 * 1024, 'x') + '"', u"1: is longer than 2 MB"_s);
     row("UTF-16", QByteArray("\xff\xfe{\0}\0", 6), u"1: not valid JSON: it contains a NUL byte"_s);
@@ -262,8 +262,8 @@ void TestPlanJson::aWrongPlanIsRefused_data()
     row("infinity", replaced("3306", "-Infinity"), u"9: not valid JSON: "_s);
     row("beyond 64 bits", replaced("3306", "99999999999999999999"),
         u"9: mysql/port: must be a whole number"_s);
-    row("half a pair", replaced("10.100.7.53", "\\ud800"), u"8: not valid JSON: "_s);
-    row("half a pair in UTF-8", replaced("10.100.7.53", "\xed\xa0\x80"), u"8: not valid JSON: "_s);
+    row("half a pair", replaced("192.0.2.53", "\\ud800"), u"8: not valid JSON: "_s);
+    row("half a pair in UTF-8", replaced("192.0.2.53", "\xed\xa0\x80"), u"8: not valid JSON: "_s);
     row("comment", "// a plan\n" + sampleJson(), u"1: not valid JSON: "_s);
     row("comma too many", replaced("\"version\": 1,", "\"version\": 1,,"),
         u"3: not valid JSON: "_s);
@@ -293,7 +293,7 @@ void TestPlanJson::aWrongPlanIsRefused_data()
         u"5: pattern: \"big\" is not valid; use \"fully-distributed\""_s);
     row("role unknown", replaced("\"domain\":", "\"wellKnownMembers\": \"x\", \"domain\":"),
         u"44: cluster/wellKnownMembers: \"x\" is not valid"_s);
-    row("text as number", replaced("\"10.100.7.53\"", "10"),
+    row("text as number", replaced("\"192.0.2.53\"", "10"),
         u"8: mysql/host: must be text in quotes"_s);
     row("number as text", replaced("3306", "\"3306\""), u"9: mysql/port: must be a whole number"_s);
     row("number with a fraction", replaced("3306", "3306.5"),
@@ -307,13 +307,13 @@ void TestPlanJson::aWrongPlanIsRefused_data()
         u"23: eventStore/kind: \"cassandra\" is not valid; use \"hbase\", \"database\" or "
         "\"mysql\""_s);
     row("quorum as text",
-        replaced("[\"das300-hdfs-master\", \"das300-hdfs-slave1\", \"das300-hdfs-slave2\"]",
+        replaced("[\"hbase1.example.com\", \"hbase2.example.com\", \"hbase3.example.com\"]",
                  "\"a,b\""),
         u"25: eventStore/zookeeperQuorum: must be a list [...]"_s);
-    row("quorum with a number", replaced("\"das300-hdfs-slave1\", ", "7, "),
+    row("quorum with a number", replaced("\"hbase2.example.com\", ", "7, "),
         u"25: eventStore/zookeeperQuorum/1: must be text in quotes"_s);
-    row("address as number", replaced("\"192.168.48.167\"", "1"),
-        u"31: hosts/das300-hdfs-master: must be text in quotes"_s);
+    row("address as number", replaced("\"192.0.2.167\"", "1"),
+        u"31: hosts/hbase1.example.com: must be text in quotes"_s);
     row("synchronizer unknown", replaced("\"svn\"", "\"git\""),
         u"36: deploymentSync/kind: \"git\" is not valid; use \"svn\" or \"none\""_s);
     row("flag as text", replaced("\"appendTenantId\": true", "\"appendTenantId\": \"yes\""),

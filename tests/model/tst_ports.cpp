@@ -64,7 +64,7 @@ ClusterPlan twelveNodes(const QString &product)
             NodePlan node = pattern;
             node.id = u"m%1n%2"_s.arg(machine + 1).arg(place + 1);
             node.roles = machines[machine][place];
-            node.ip = u"192.168.48.2%1"_s.arg(machine + 1);
+            node.ip = u"192.0.2.2%1"_s.arg(machine + 1);
             node.port = 4000 + int(place);
             node.portOffset = profile.traits.portOffset + int(place);
             node.hostName = node.id + u".example.com"_s;
@@ -260,7 +260,7 @@ void TestPorts::eachWrongPortIsNamed_data()
                 QString::number(number), [number](ClusterPlan &p) { p.nodes[7].port = number; });
         const int stock = profile.traits.portOffset;
         row(u"offset of the neighbour"_s, collide + u" nodes/10/portOffset"_s,
-            u"m3n2 and m3n3 both open 192.168.48.23:"_s + QString::number(9444 + stock),
+            u"m3n2 and m3n3 both open 192.0.2.23:"_s + QString::number(9444 + stock),
             [](ClusterPlan &p) { p.nodes[10].portOffset = p.nodes[9].portOffset; });
         row(u"offset 100, 7611 and 7711"_s, collide + u" nodes/3/portOffset"_s,
             QString::number(7711 + stock),

@@ -32,7 +32,7 @@ ProbeReport report(const QString &probe, const QString &target, const QString &w
 
 ProbeReport mysql(ProbeStatus status, const QJsonObject &facts = {})
 {
-    return report(u"databases"_s, u"10.100.7.53:3306"_s, u"connections/main/host"_s, status, facts);
+    return report(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, status, facts);
 }
 
 /// What each member of the quorum says.
@@ -88,7 +88,7 @@ private slots:
         QTest::newRow("nothing was asked: not tested")
             << QList{mysql(Skipped)} << Mark::Untested << true;
         QTest::newRow("the name resolves: no proof")
-            << QList{report(u"hosts"_s, u"10.100.7.53"_s, u"connections/main/host"_s, Passed)}
+            << QList{report(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
             << Mark::Untested << true;
     }
     void reports_mark_the_box_of_their_service()

@@ -137,14 +137,14 @@ private slots:
     void node_elsewhere_stops_before_the_one_in_its_place_starts_with_its_id()
     {
         QList<NodeSurvey> found = running();
-        m_plan.nodes[5].ip = u"192.168.48.99"_s;
+        m_plan.nodes[5].ip = u"192.0.2.99"_s;
         found[5] = {.id = u"indexer2"_s};
         const Result<RolloutSchedule> schedule = scheduleRollout(m_plan, m_profile, found);
-        m_plan.nodes[5].ip = u"192.168.48.25"_s;
+        m_plan.nodes[5].ip = u"192.0.2.25"_s;
         QVERIFY_OK(schedule);
         QCOMPARE(playbooks(*schedule),
                  (QStringList{u"leave.yml"_s, u"site.yml indexer2"_s, u"remember.yml"_s}));
-        QCOMPARE(schedule->stages[0].left.first().address, u"192.168.48.25"_s);
+        QCOMPARE(schedule->stages[0].left.first().address, u"192.0.2.25"_s);
         QCOMPARE(schedule->stages[1].variables[u"das_known_ids"_s].toObject(),
                  (QJsonObject{{u"indexer2"_s, u"id of indexer2"_s}}));
     }

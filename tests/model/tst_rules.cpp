@@ -39,8 +39,8 @@ ClusterPlan goodPlan()
                                       u"/srv/trilead-ssh2-1.0.0-build215.jar"_s};
     NodePlan dashboard = plan.nodes.last();
     dashboard.id = u"dashboard2"_s;
-    dashboard.ip = u"192.168.48.27"_s;
-    dashboard.hostName = u"das.qa.wso2.dashboard2"_s;
+    dashboard.ip = u"192.0.2.27"_s;
+    dashboard.hostName = u"dashboard2.example.com"_s;
     dashboard.database = u"dasdashboard2"_s;
     plan.nodes.append(dashboard);
     return plan;
@@ -257,12 +257,12 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     ipv6("eventStore/zookeeperQuorum", u"2001:db8::5"_s);
     ipv6("eventStore/hbaseMaster", u"[2001:db8::5]:60000"_s);
     ipv6("eventStore/hdfs", u"hdfs://[2001:db8::5]:9000"_s);
-    ipv6("hosts/das300-hdfs-master", u"2001:db8::5"_s);
+    ipv6("hosts/hbase1.example.com", u"2001:db8::5"_s);
     ipv6("deploymentSync/url", u"http://[2001:db8::5]/svn/das"_s);
     ipv6("spark/master", u"spark://[2001:db8::5]:7077"_s);
-    row("error node.ip.not-ip nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip = u"192.168.48"_s; });
+    row("error node.ip.not-ip nodes/0/ip", [](ClusterPlan &p) { p.nodes[0].ip = u"192.0.2"_s; });
     row("error node.ip.not-ip nodes/0/ip",
-        [](ClusterPlan &p) { p.nodes[0].ip = u"das300-hdfs-slave1"_s; });
+        [](ClusterPlan &p) { p.nodes[0].ip = u"hbase2.example.com"_s; });
     row("warning node.host-name.missing nodes/0/hostName",
         [](ClusterPlan &p) { p.nodes[0].hostName.clear(); });
     row("warning node.host-name.missing nodes/0/managementHostName",
@@ -441,24 +441,24 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     row("error hbase.zookeeper-port.range eventStore/zookeeperPort",
         [](ClusterPlan &p) { p.eventStore.zookeeperPort = 0; });
     row("error hbase.master.format eventStore/hbaseMaster",
-        [](ClusterPlan &p) { p.eventStore.hbaseMaster = u"das300-hdfs-master"_s; });
+        [](ClusterPlan &p) { p.eventStore.hbaseMaster = u"hbase1.example.com"_s; });
     row("error hdfs.missing eventStore/hdfs", [](ClusterPlan &p) { p.eventStore.hdfs.clear(); });
     row("error hdfs.format eventStore/hdfs",
-        [](ClusterPlan &p) { p.eventStore.hdfs = u"das300-hdfs-master:9000"_s; });
+        [](ClusterPlan &p) { p.eventStore.hdfs = u"hbase1.example.com:9000"_s; });
     row("hint hdfs.unused eventStore/hdfs", [](ClusterPlan &p) { p.product = u"wso2das-3.1.0"_s; });
     row("error hdfs.data-dir.not-absolute eventStore/dfsDataDir",
         [](ClusterPlan &p) { p.eventStore.dfsDataDir = u"dfs/data"_s; });
     row("warning hosts.unlisted eventStore/zookeeperQuorum",
-        [](ClusterPlan &p) { p.hosts.removeLast(); });
+        [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.last() = u"hbase3"_s; });
     row("error hosts.name.invalid hosts/a b", [](ClusterPlan &p) {
         p.hosts.append({u"a b"_s, u"10.0.0.1"_s});
     });
-    row("error hosts.name.duplicate hosts/das300-hdfs-master", [](ClusterPlan &p) {
+    row("error hosts.name.duplicate hosts/hbase1.example.com", [](ClusterPlan &p) {
         p.hosts.append({p.hosts.first().name, u"10.0.0.1"_s});
     });
-    row("error hosts.address.invalid hosts/das300-hdfs-master",
-        [](ClusterPlan &p) { p.hosts.first().address = u"192.168.48"_s; });
-    row("error hosts.address.loopback hosts/das300-hdfs-master",
+    row("error hosts.address.invalid hosts/hbase1.example.com",
+        [](ClusterPlan &p) { p.hosts.first().address = u"192.0.2"_s; });
+    row("error hosts.address.loopback hosts/hbase1.example.com",
         [](ClusterPlan &p) { p.hosts.first().address = u"127.0.0.1"_s; });
 
     row("hint sync.none deploymentSync/kind",
@@ -551,13 +551,12 @@ void TestRules::aPatternThatTheProductLacksIsFound()
 void TestRules::aMistypedAddressIsNoHostName()
 {
     ClusterPlan plan = goodPlan();
-    plan.connection().host = u"10.100.7.530"_s;
+    plan.connection().host = u"192.0.2.530"_s;
     QCOMPARE(linesOf(issuesOf(plan)),
              QStringList{u"error mysql.host.invalid connections/main/host"_s});
     plan = goodPlan();
-    plan.hosts.append({u"192.168.48.172"_s, u"192.168.48.167"_s});
-    QCOMPARE(linesOf(issuesOf(plan)),
-             QStringList{u"error hosts.name.invalid hosts/192.168.48.172"_s});
+    plan.hosts.append({u"192.0.2.172"_s, u"192.0.2.167"_s});
+    QCOMPARE(linesOf(issuesOf(plan)), QStringList{u"error hosts.name.invalid hosts/192.0.2.172"_s});
 }
 
 /// ~ is another folder for each account.
@@ -656,7 +655,7 @@ void TestRules::offsetsKeepNodesOfOneMachineApart()
 {
     ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
     for (NodePlan &node : plan.nodes)
-        node.ip = u"192.168.48.21"_s;
+        node.ip = u"192.0.2.21"_s;
     // Each fix is offered for one node; taken one by one they lead to a cluster without errors.
     for (int step = 0; step < 20; ++step) {
         const QList<Issue> issues = issuesOf(plan);

@@ -1,6 +1,7 @@
 #include "plan/sampleplan.h"
 
 #include <QTest>
+#include <QUrl>
 
 using namespace das;
 using namespace Qt::StringLiterals;
@@ -15,6 +16,8 @@ private slots:
     void eiAnalyticsKeepsItsOffsetAndUsesMySql();
     void everySampleIsComplete_data();
     void everySampleIsComplete();
+    void samples_name_only_hosts_reserved_for_documentation_data() { everySampleIsComplete_data(); }
+    void samples_name_only_hosts_reserved_for_documentation();
 };
 
 void TestSamplePlan::theDefaultIsTheGuidesCluster()
@@ -23,21 +26,20 @@ void TestSamplePlan::theDefaultIsTheGuidesCluster()
     QStringList nodes;
     for (const NodePlan &node : plan.nodes)
         nodes.append(node.id + u' ' + node.ip + u' ' + node.database);
-    QCOMPARE(nodes, (QStringList{u"receiver1 192.168.48.205 dasreceiver1"_s,
-                                 u"receiver2 192.168.48.21 dasreceiver2"_s,
-                                 u"analyzer1 192.168.48.22 dasanalyzer1"_s,
-                                 u"analyzer2 192.168.48.23 dasanalyzer2"_s,
-                                 u"indexer1 192.168.48.24 dasindexer1"_s,
-                                 u"indexer2 192.168.48.25 dasindexer2"_s,
-                                 u"dashboard 192.168.48.26 dasdashboard"_s}));
+    QCOMPARE(nodes,
+             (QStringList{
+                 u"receiver1 192.0.2.205 dasreceiver1"_s, u"receiver2 192.0.2.21 dasreceiver2"_s,
+                 u"analyzer1 192.0.2.22 dasanalyzer1"_s, u"analyzer2 192.0.2.23 dasanalyzer2"_s,
+                 u"indexer1 192.0.2.24 dasindexer1"_s, u"indexer2 192.0.2.25 dasindexer2"_s,
+                 u"dashboard 192.0.2.26 dasdashboard"_s}));
     const NodePlan first{.id = u"receiver1"_s,
                          .roles = Role::Receiver,
-                         .ip = u"192.168.48.205"_s,
+                         .ip = u"192.0.2.205"_s,
                          .port = 4000,
                          .portOffset = 0,
                          .heapSize = {},
-                         .hostName = u"das.qa.wso2.receiver1"_s,
-                         .managementHostName = u"mgt.das.qa.wso2.receiver1"_s,
+                         .hostName = u"receiver1.example.com"_s,
+                         .managementHostName = u"mgt.receiver1.example.com"_s,
                          .database = u"dasreceiver1"_s,
                          .databaseUser = {},
                          .databaseSchema = {},
@@ -48,13 +50,13 @@ void TestSamplePlan::theDefaultIsTheGuidesCluster()
                          .unknown = {}};
     QVERIFY(plan.nodes.first() == first);
     QCOMPARE(plan.source, u"wso2das-3.0.0.zip"_s);
-    QCOMPARE(plan.connection().host, u"10.100.7.53"_s);
+    QCOMPARE(plan.connection().host, u"192.0.2.53"_s);
     QCOMPARE(plan.connection().port, 3306);
     QCOMPARE(plan.deploymentSync.autoCommitNode, u"receiver1"_s);
     QCOMPARE(plan.cluster.domain, u"wso2.qa.das.domain"_s);
     QCOMPARE(plan.spark.masterCount, 2);
     QCOMPARE(plan.spark.symbolicLink, u"/home/das_symlink"_s);
-    QVERIFY((plan.hosts.value(2) == HostEntry{u"das300-hdfs-slave2"_s, u"192.168.48.172"_s}));
+    QVERIFY((plan.hosts.value(2) == HostEntry{u"hbase3.example.com"_s, u"192.0.2.172"_s}));
 }
 
 void TestSamplePlan::hdfsIsForDas300Only()
@@ -97,6 +99,24 @@ void TestSamplePlan::everySampleIsComplete()
     QVERIFY(plan.node(plan.deploymentSync.autoCommitNode) != nullptr);
     for (const Role role : allRoles())
         QVERIFY2(!plan.nodesWith(role).isEmpty(), qPrintable(roleName(role)));
+}
+
+void TestSamplePlan::samples_name_only_hosts_reserved_for_documentation()
+{
+    QFETCH(int, pattern);
+    const ClusterPlan plan = samplePlan(static_cast<Pattern>(pattern), u"wso2das-3.0.0"_s);
+    QStringList hosts{plan.connection().host, QUrl(plan.deploymentSync.url).host(),
+                      QUrl(plan.eventStore.hdfs).host(),
+                      plan.eventStore.hbaseMaster.section(u':', 0, 0)};
+    hosts += plan.eventStore.zookeeperQuorum;
+    for (const HostEntry &entry : plan.hosts)
+        hosts << entry.name << entry.address;
+    for (const NodePlan &node : plan.nodes)
+        hosts << node.ip << node.hostName << node.managementHostName;
+    hosts.removeAll(QString());
+    for (const QString &host : std::as_const(hosts))
+        QVERIFY2(host.startsWith("192.0.2."_L1) || host.endsWith(".example.com"_L1),
+                 qPrintable(host));
 }
 
 QTEST_GUILESS_MAIN(TestSamplePlan)

@@ -156,7 +156,7 @@ private slots:
             }
         }
         for (const QString &text :
-             {u"+78"_s, u"indexer2"_s, u"HBase: das300-hdfs-master"_s, u"Dashboard users"_s})
+             {u"+78"_s, u"indexer2"_s, u"HBase: hbase1.example.com"_s, u"Dashboard users"_s})
             QVERIFY2(texts.contains(text), qPrintable(texts.join(u'|')));
     }
 
@@ -273,11 +273,11 @@ private slots:
         QVERIFY(hasText(diagram, u"lane:analyzer"_s, u"Spark web UI 8081, 4040"_s));
         QVERIFY(hasText(diagram, u"lane:indexer"_s, u"No additional ports"_s));
         QVERIFY(hasText(diagram, u"lane:dashboard"_s, u"Dashboard"_s));
-        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.168.48.205:4000"_s));
+        QVERIFY(hasText(diagram, u"node:receiver1"_s, u"192.0.2.205:4000"_s));
         QVERIFY(!hasText(diagram, u"node:receiver1"_s, u"HTTPS 9443"_s));
         QCOMPARE(iconAt(diagram, u"node:receiver1"_s), u"commit"_s);
         QVERIFY(hasText(diagram, u"service:mysql"_s, u"11 databases"_s));
-        QVERIFY(hasText(diagram, u"service:hbase"_s, u"slave2"_s));
+        QVERIFY(hasText(diagram, u"service:hbase"_s, u"hbase3"_s));
         QVERIFY(hasText(diagram, u"service:svn"_s, u"das300rc_repo"_s));
         QStringList labels;
         for (const DiagramText &text : diagram.texts)

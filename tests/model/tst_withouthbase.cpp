@@ -135,8 +135,7 @@ void TestWithoutHBase::everyStoreIsInMySql()
         QVERIFY_OK(urls);
         QCOMPARE_EQ(urls->size(), profile.traits.analyticsFileSystem ? 3 : 2);
         for (const QString &url : *urls)
-            QVERIFY2(url.startsWith(u"jdbc:mysql://10.100.7.53:3306/analytics_"_s),
-                     qPrintable(url));
+            QVERIFY2(url.startsWith(u"jdbc:mysql://192.0.2.53:3306/analytics_"_s), qPrintable(url));
         const auto types = valuesIn(home, sources, dataSource + u"/definition/@type"_s);
         QVERIFY_OK(types);
         QCOMPARE(QSet<QString>(types->begin(), types->end()), QSet<QString>{u"RDBMS"_s});

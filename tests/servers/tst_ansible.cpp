@@ -226,7 +226,7 @@ private slots:
                 const bool isPrivate = file.path.contains(u"-datasources"_s);
                 QVERIFY(!isPrivate || (info.permissions() & QFile::ReadOther) == 0);
             }
-            QVERIFY(readFile(path(u"hosts/"_s + node.id))->contains("das.qa.wso2.receiver1"));
+            QVERIFY(readFile(path(u"hosts/"_s + node.id))->contains("receiver1.example.com"));
         }
         QCOMPARE(QFileInfo(m_plan.spark.symbolicLink).symLinkTarget(), m_plan.nodes[2].home);
         const QStringList started = m_cluster.java.starts();

@@ -146,9 +146,9 @@ private slots:
     {
         NodePlan node = *m_plan.node(u"indexer1"_s);
         node.id = u"indexer3"_s;
-        node.ip = u"192.168.48.31"_s;
-        node.hostName = u"das.qa.wso2.indexer3"_s;
-        node.managementHostName = u"mgt.das.qa.wso2.indexer3"_s;
+        node.ip = u"192.0.2.31"_s;
+        node.hostName = u"indexer3.example.com"_s;
+        node.managementHostName = u"mgt.indexer3.example.com"_s;
         node.database = u"dasindexer3"_s;
         node.home = m_cluster.path(u"homes/indexer3"_s);
         unpackHome(node.home);
@@ -165,18 +165,18 @@ private slots:
         const auto node = std::ranges::find(m_plan.nodes, u"receiver2"_s, &NodePlan::id);
         const NodePlan old = *node;
         const NodePlan gone = *m_plan.node(u"indexer2"_s);
-        node->ip = u"192.168.48.32"_s;
+        node->ip = u"192.0.2.32"_s;
         node->home = m_cluster.path(u"homes/receiver2-new"_s);
         unpackHome(node->home);
         m_cluster.addHost(*node);
         m_plan.nodes.removeIf([&gone](const NodePlan &one) { return one.id == gone.id; });
         const test::CliRun unasked = run();
         QCOMPARE(unasked.exitCode, int(ExitUsage));
-        QVERIFY2(unasked.err.contains("indexer2 (192.168.48.25)"), unasked.err.constData());
+        QVERIFY2(unasked.err.contains("indexer2 (192.0.2.25)"), unasked.err.constData());
         QCOMPARE(news(), QString());
         const test::CliRun done = run({u"--yes"_s});
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
-        QVERIFY2(done.out.contains("removed     receiver2 (192.168.48.21)"), done.out.constData());
+        QVERIFY2(done.out.contains("removed     receiver2 (192.0.2.21)"), done.out.constData());
         verifyAllAreNew();
         QCOMPARE(news(), u"-receiver2 +receiver2-new -indexer2"_s);
         const QByteArray memory =
@@ -233,7 +233,7 @@ private slots:
         const ClusterPlan plan = m_plan;
         NodePlan copy = *m_plan.node(u"receiver1"_s);
         copy.id = u"copy"_s;
-        copy.ip = u"192.168.48.40"_s;
+        copy.ip = u"192.0.2.40"_s;
         copy.home = m_cluster.path(u"homes/copy"_s);
         copy.roles = Role::Receiver | Role::Analyzer | Role::Indexer | Role::Dashboard;
         QCOMPARE(

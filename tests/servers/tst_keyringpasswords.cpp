@@ -83,12 +83,12 @@ void TestRingPasswords::keep(const QString &key, const QString &password)
 void TestRingPasswords::are_found_in_the_ring()
 {
     QVERIFY(m_session.startRing());
-    keep(u"mysql://root@10.100.7.53:3306"_s, u"of the ring ${"_s);
+    keep(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
     keep(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
     // Which of the passwords it was shows in what this one is refused for.
     const Run run = diff(m_session.environment());
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
-    keep(u"mysql://root@10.100.7.53:3306"_s, u"of the ring"_s);
+    keep(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);
     const Run good = diff(m_session.environment());
     QCOMPARE(good.exitCode, 1);
     QVERIFY(good.out.contains("+++ b/"));
@@ -101,7 +101,7 @@ void TestRingPasswords::of_another_account_are_not_taken()
     QVERIFY(plan.open(QIODevice::ReadOnly));
     QFile other(m_session.path(u"cluster/other.dasplan"_s));
     QVERIFY(other.open(QIODevice::WriteOnly));
-    other.write(plan.readAll().replace("\"10.100.7.53\"", "\"10.100.7.54\""));
+    other.write(plan.readAll().replace("\"192.0.2.53\"", "\"192.0.2.54\""));
     other.close();
     const Run run = diff(m_session.environment(), u"other.dasplan"_s);
     QCOMPARE(run.exitCode, 2);

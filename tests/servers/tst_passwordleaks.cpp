@@ -98,7 +98,7 @@ void TestPasswordLeaks::initTestCase()
     m_plan = test::samplePlanWithHomes(path(u"cluster"_s));
     m_plan.source = path(u"sample/"_s) + QDir(path(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
     QVERIFY_OK(writeFile(plan(), planToJson(m_plan), kPublicFile));
-    keepInRing(u"mysql://root@10.100.7.53:3306"_s, LeakScene::kOld.mysql());
+    keepInRing(u"mysql://root@192.0.2.53:3306"_s, LeakScene::kOld.mysql());
     keepInRing(u"svn das http://svn.example.com/svn/das300rc_repo"_s, LeakScene::kOld.svn());
 
     ClusterPlan reached = m_plan;

@@ -32,10 +32,10 @@ constexpr int kRollingOut = 300'000; ///< ms, on a busy machine
 
 /// Names that the nodes know by DNS.
 const QByteArray kNames = "127.0.0.1 localhost\n"
-                          "192.168.48.10 svn.example.com\n"
-                          "192.168.48.167 das300-hdfs-master\n"
-                          "192.168.48.168 das300-hdfs-slave1\n"
-                          "192.168.48.172 das300-hdfs-slave2\n";
+                          "192.0.2.10 svn.example.com\n"
+                          "192.0.2.167 hbase1.example.com\n"
+                          "192.0.2.168 hbase2.example.com\n"
+                          "192.0.2.172 hbase3.example.com\n";
 /// Of Subversion, ZooKeeper, HDFS and HBase, in that order.
 constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 60000};
 

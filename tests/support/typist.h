@@ -7,11 +7,11 @@ namespace das::test {
 /// What somebody has at hand who sets up the seven nodes of the guide for the first time.
 struct ClusterNotes {
     QString pack; ///< the stock pack's zip
-    QString databaseHost = QStringLiteral("10.100.7.53");
+    QString databaseHost = QStringLiteral("192.0.2.53");
     QString databasePassword = QStringLiteral("My5ql-secret");
-    /// As the guide prints it.
-    QString hostsLines = QStringLiteral("192.168.48.167 das300-hdfs-master 192.168.48.172 "
-                                        "das300-hdfs-slave2 192.168.48.168 das300-hdfs-slave1");
+    /// On one line, as WSO2's guide prints its hosts.
+    QString hostsLines = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
+                                        "hbase3.example.com 192.0.2.168 hbase2.example.com");
     QStringList addresses = {}; ///< of the nodes
     QString repository = QStringLiteral("http://svn.example.com/svn/das300rc_repo");
     QString svnUser = QStringLiteral("das");

@@ -43,7 +43,7 @@ const QString kStatus = u"testConnectionStatus"_s;
 /// What the pictures of the Databases page show.
 QList<ScriptedCheck> mysqlScript()
 {
-    return {{u"Server"_s, Passed, u"MySQL 5.7.44 on 10.100.7.53:3306"_s},
+    return {{u"Server"_s, Passed, u"MySQL 5.7.44 on 192.0.2.53:3306"_s},
             {u"Sign-in"_s, Passed, u"root may create databases and tables"_s},
             {u"Databases"_s,
              Warned,
@@ -59,7 +59,7 @@ QList<ScriptedCheck> mysqlScript()
 
 ProbeTask mysqlTask(const QList<ScriptedCheck> &script, const Gate &gate = {})
 {
-    return scriptedTask(u"databases"_s, u"10.100.7.53:3306"_s, u"connections/main/host"_s, script,
+    return scriptedTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script,
                         gate);
 }
 
@@ -155,7 +155,7 @@ private slots:
         QVERIFY(window.driver.isNextEnabled());
         window.driver.shot(u"databases-tested"_s);
 
-        window.driver.fill(u"mysqlHostEdit"_s, u"10.100.7.54"_s);
+        window.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
         QCOMPARE(window.button(), u"Test again"_s);
         static const QRegularExpression changed(u"^Changed since the test at \\d\\d:\\d\\d$"_s);
         QVERIFY2(changed.match(window.status()).hasMatch(), qPrintable(window.status()));
@@ -276,7 +276,7 @@ private slots:
         QCOMPARE(window.driver.find<QPushButton>(create)->text(), u"&Create 3 databases..."_s);
         window.driver.click(create);
         QCOMPARE(window.driver.dialogs().shown,
-                 QStringList{u"Create 3 databases on 10.100.7.53?"_s});
+                 QStringList{u"Create 3 databases on 192.0.2.53?"_s});
         QCOMPARE(window.button(), u"Test again"_s);
         window.driver.dialogs().yesAnswer = true;
         window.driver.click(create);
@@ -325,7 +325,7 @@ private slots:
                       {mysqlTask(mysqlScript()), memberTask(u"zk1"_s, {{u"Session"_s}})});
         for (const QString &step : {u"event-store"_s, u"topology"_s, u"write"_s})
             window.goTo(step);
-        QCOMPARE(window.stepSummary(u"databases"_s), u"MySQL on 10.100.7.53"_s);
+        QCOMPARE(window.stepSummary(u"databases"_s), u"MySQL on 192.0.2.53"_s);
         QCOMPARE(window.stepSummary(u"topology"_s), u"2 connections not tested"_s);
         QCOMPARE(window.stepSummary(u"write"_s), u"Not deployed"_s);
         window.goTo(u"topology"_s);

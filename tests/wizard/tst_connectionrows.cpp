@@ -21,7 +21,7 @@ constexpr auto Skipped = ProbeStatus::Skipped;
 
 ProbeTask mysqlTask(const QList<ScriptedCheck> &script)
 {
-    return scriptedTask(u"databases"_s, u"10.100.7.53:3306"_s, u"connections/main/host"_s, script);
+    return scriptedTask(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, script);
 }
 
 ProbeTask memberTask(const QString &host, const QList<ScriptedCheck> &script)

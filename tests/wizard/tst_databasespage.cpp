@@ -186,7 +186,7 @@ void TestDatabasesPage::oracle_TakesServiceOrSid()
     QCOMPARE(screen.session.plan().connection().sid, u"ORCL"_s);
     QCOMPARE(screen.session.plan().connection().service, QString());
     QCOMPARE(screen.find<ElidedLabel>("databaseUrlLabel")->text(),
-             u"jdbc:oracle:thin:@10.100.7.53:1521:ORCL"_s);
+             u"jdbc:oracle:thin:@192.0.2.53:1521:ORCL"_s);
 }
 
 void TestDatabasesPage::password_GoesIntoTheSecretsOnly()
@@ -259,7 +259,7 @@ void TestDatabasesPage::url_IsTakenApart()
     Screen screen;
     const ClusterPlan before = screen.session.plan();
     QCOMPARE(screen.find<ElidedLabel>("databaseUrlLabel")->text(),
-             u"jdbc:mysql://10.100.7.53:3306/<database>?"_s + before.connection().urlOptions);
+             u"jdbc:mysql://192.0.2.53:3306/<database>?"_s + before.connection().urlOptions);
     screen.click("editUrlButton");
     QVERIFY(!screen.find<QLineEdit>("mysqlHostEdit")->isVisible());
     screen.fill("databaseUrlEdit", url);
@@ -289,7 +289,7 @@ void TestDatabasesPage::table_SaysWhatGoesWhere()
     Screen screen;
     QCOMPARE(columnOf(screen, Column::NameColumn),
              (QStringList{u"userdb"_s, u"regdb"_s, u"metrics"_s,
-                          u"analytics_processed_data_store"_s, u"MySQL on 10.100.7.53"_s}));
+                          u"analytics_processed_data_store"_s, u"MySQL on 192.0.2.53"_s}));
     QCOMPARE(columnOf(screen, Column::ConnectionColumn), QStringList());
     QCOMPARE(columnOf(screen, Column::PasswordColumn), QStringList());
     screen.session.update(u"x"_s, [](ClusterPlan &plan) {
@@ -298,10 +298,10 @@ void TestDatabasesPage::table_SaysWhatGoesWhere()
     });
     QCOMPARE(columnOf(screen, Column::NameColumn).value(4), u"events"_s);
     screen.session.start(planWithTwoServers());
-    QCOMPARE(columnOf(screen, Column::ConnectionColumn),
-             (QStringList{u"MySQL on 10.100.7.53"_s, u"MySQL on 10.100.7.53"_s,
-                          u"MySQL on 10.100.7.53"_s, u"PostgreSQL on pg1"_s,
-                          u"MySQL on 10.100.7.53"_s}));
+    QCOMPARE(
+        columnOf(screen, Column::ConnectionColumn),
+        (QStringList{u"MySQL on 192.0.2.53"_s, u"MySQL on 192.0.2.53"_s, u"MySQL on 192.0.2.53"_s,
+                     u"PostgreSQL on pg1"_s, u"MySQL on 192.0.2.53"_s}));
     QCOMPARE(screen.page->status().summary, u"MySQL and PostgreSQL"_s);
 }
 
@@ -367,7 +367,7 @@ void TestDatabasesPage::localRegistries_LieWhereTheyAreChosen()
     QCOMPARE(cell.data().toString(), u"H2 file on each node"_s);
     QCOMPARE(cell.siblingAtColumn(Column::StateColumn).data().toString(), u"no setup needed"_s);
     QCOMPARE(cell.data(CellDelegate::ChoicesRole).toStringList(),
-             (QStringList{u"MySQL on 10.100.7.53"_s, u"H2 file on each node"_s}));
+             (QStringList{u"MySQL on 192.0.2.53"_s, u"H2 file on each node"_s}));
     QVERIFY(set(screen, 4, Column::NameColumn, 0));
     QVERIFY(!screen.session.plan().databases.local.isEmbedded);
     QCOMPARE(screen.session.plan().nodes[6].database, u"dasdashboard"_s);
@@ -478,7 +478,7 @@ void TestDatabasesPage::test_SaysWhatIsThere()
     ConnectionTests &tests = ConnectionTests::of(screen.session);
     tests.setTaskSource([found](const ProbeInput &) {
         return QList<ProbeTask>{test::scriptedTask(
-            kDatabaseProbe, u"10.100.7.53:3306"_s, u"connections/main/host"_s,
+            kDatabaseProbe, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Databases"_s, ProbeStatus::Warned, u"1 is missing"_s, {}, found}})};
     });
     QVERIFY(!screen.find<QAbstractButton>("createDatabasesButton")->isVisible());

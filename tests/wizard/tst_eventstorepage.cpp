@@ -166,7 +166,7 @@ void TestEventStorePage::hosts_AreEditedInPlace()
     const HostEntry expected{u"slave"_s, u"10.0.0.1"_s};
     QVERIFY(screen.session.plan().hosts[1] == expected);
     screen.session.undoStack().undo();
-    QCOMPARE(screen.session.plan().hosts[1].name, u"das300-hdfs-slave1"_s);
+    QCOMPARE(screen.session.plan().hosts[1].name, u"hbase2.example.com"_s);
 }
 
 void TestEventStorePage::addHost_OpensAnEmptyRow()
@@ -189,7 +189,7 @@ void TestEventStorePage::removeHosts_TakesTheSelectedRows()
     table->selectRow(1);
     screen.click("removeHostButton");
     QCOMPARE(screen.session.plan().hosts.size(), 2);
-    QCOMPARE(screen.session.plan().hosts[1].name, u"das300-hdfs-slave2"_s);
+    QCOMPARE(screen.session.plan().hosts[1].name, u"hbase3.example.com"_s);
     table->selectAll();
     QTest::keyClick(table, Qt::Key_Delete);
     QVERIFY(screen.session.plan().hosts.isEmpty());
@@ -209,7 +209,7 @@ void TestEventStorePage::missingNames_AreAdded()
     QVERIFY(button->isVisible());
     screen.click("addMissingHostsButton");
     QCOMPARE(screen.session.plan().hosts.size(), 4);
-    QCOMPARE(screen.session.plan().hosts[2].name, u"das300-hdfs-master"_s);
+    QCOMPARE(screen.session.plan().hosts[2].name, u"hbase1.example.com"_s);
     QCOMPARE(screen.session.plan().hosts[3].name, u"zk9"_s);
     QVERIFY(!button->isVisible());
 }
@@ -227,7 +227,7 @@ void TestEventStorePage::missingNames_LeaveAddressesOut()
 void TestEventStorePage::paste_AddsAndUpdates()
 {
     Screen screen;
-    QGuiApplication::clipboard()->setText(u"10.0.0.1 das300-hdfs-slave1\n10.0.0.2\tnew1\n"_s);
+    QGuiApplication::clipboard()->setText(u"10.0.0.1 hbase2.example.com\n10.0.0.2\tnew1\n"_s);
     auto *table = screen.find<PlanTable>("hostsTable");
     QTest::keySequence(table, QKeySequence::Paste);
     QCOMPARE(screen.session.plan().hosts.size(), 4);
@@ -245,9 +245,8 @@ void TestEventStorePage::hostsText_IsRead_data()
     QTest::newRow("spreadsheet, name first")
         << u"a\t10.0.0.1\r\nb\t10.0.0.2"_s << QStringList{u"a=10.0.0.1"_s, u"b=10.0.0.2"_s};
     QTest::newRow("the guide's line")
-        << u"192.168.48.167 master 192.168.48.172 slave2 192.168.48.168 slave1"_s
-        << QStringList{u"master=192.168.48.167"_s, u"slave2=192.168.48.172"_s,
-                       u"slave1=192.168.48.168"_s};
+        << u"192.0.2.167 master 192.0.2.172 slave2 192.0.2.168 slave1"_s
+        << QStringList{u"master=192.0.2.167"_s, u"slave2=192.0.2.172"_s, u"slave1=192.0.2.168"_s};
     QTest::newRow("several pairs, name first")
         << u"a 10.0.0.1, b 10.0.0.2"_s << QStringList{u"a=10.0.0.1"_s, u"b=10.0.0.2"_s};
     QTest::newRow("a whole hosts file")
@@ -297,7 +296,7 @@ void TestEventStorePage::tab_VisitsTheFieldsFromTopToBottom()
 void TestEventStorePage::focusWhere_SelectsTheHost()
 {
     const Screen screen;
-    QVERIFY(screen.page->focusWhere(u"hosts/das300-hdfs-slave2"_s));
+    QVERIFY(screen.page->focusWhere(u"hosts/hbase3.example.com"_s));
     QCOMPARE(screen.find<PlanTable>("hostsTable")->currentIndex().row(), 2);
     QVERIFY(!screen.page->focusWhere(u"hosts/unknown"_s));
     QVERIFY(screen.page->focusWhere(u"eventStore/hdfs"_s));

@@ -43,7 +43,7 @@ ClusterPlan planOf(int nodes)
         NodePlan node = kinds[i % kinds.size()];
         node.id = u"node%1"_s.arg(i);
         node.ip = u"10.20.0.%1"_s.arg(i);
-        node.hostName = u"das.qa.wso2.node%1"_s.arg(i);
+        node.hostName = u"node%1.example.com"_s.arg(i);
         node.managementHostName = u"mgt."_s + node.hostName;
         node.database = u"das%1"_s.arg(i);
         plan.nodes.append(node);

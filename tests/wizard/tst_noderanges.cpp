@@ -158,7 +158,7 @@ void TestNodeRanges::choosesPorts()
     FreePorts ports(plan, profileById(plan.product));
     NodePlan node;
     node.roles = Role::Indexer;
-    node.ip = u"192.168.48.25"_s; // of indexer2
+    node.ip = u"192.0.2.25"_s; // of indexer2
     ports.place(node);
     QCOMPARE(node.port, 4001);
     QCOMPARE(node.portOffset, 1);
@@ -167,7 +167,7 @@ void TestNodeRanges::choosesPorts()
     QCOMPARE(third.port, 4002);
     QCOMPARE(third.portOffset, 2);
     NodePlan alone;
-    alone.ip = u"192.168.48.99"_s;
+    alone.ip = u"192.0.2.99"_s;
     ports.place(alone);
     QCOMPARE(alone.port, 4000);
     QCOMPARE(alone.portOffset, 0);
@@ -189,15 +189,15 @@ void TestNodeRanges::suggestsNode_data()
         << 0
         << QStringList{u"receiver3"_s,
                        {},
-                       u"das.qa.wso2.receiver3"_s,
-                       u"mgt.das.qa.wso2.receiver3"_s,
+                       u"receiver3.example.com"_s,
+                       u"mgt.receiver3.example.com"_s,
                        u"dasreceiver3"_s,
                        u"/home/receiver3/wso2das-3.0.0"_s};
     QTest::newRow("the second of a kind") << 6
                                           << QStringList{u"dashboard2"_s,
                                                          {},
-                                                         u"das.qa.wso2.dashboard2"_s,
-                                                         u"mgt.das.qa.wso2.dashboard2"_s,
+                                                         u"dashboard2.example.com"_s,
+                                                         u"mgt.dashboard2.example.com"_s,
                                                          u"dasdashboard2"_s,
                                                          u"/home/dashboard2/wso2das-3.0.0"_s};
     QTest::newRow("nothing to go by") << -1 << QStringList{u"node1"_s, {}, {}, {}, {}, {}};

@@ -178,10 +178,10 @@ void TestNodesPage::fill_down_is_one_step()
         QItemSelection(model().cell(2, NodeColumn::Address), model().cell(4, NodeColumn::Address)),
         QItemSelectionModel::Select);
     QTest::keyClick(&table(), Qt::Key_D, Qt::ControlModifier);
-    QCOMPARE(plan().nodes[4].ip, u"192.168.48.24"_s);
+    QCOMPARE(plan().nodes[4].ip, u"192.0.2.24"_s);
     auto *fill = m_driver->find<QToolButton>(u"fillDownButton"_s);
     QTest::mouseClick(fill, Qt::LeftButton, Qt::ControlModifier);
-    QCOMPARE(plan().nodes[4].ip, u"192.168.48.22"_s);
+    QCOMPARE(plan().nodes[4].ip, u"192.0.2.22"_s);
 }
 
 void TestNodesPage::enter_goes_on_with_the_cell_below()
@@ -232,7 +232,7 @@ void TestNodesPage::paste_changes_nothing_before_its_button()
     QTest::keyClick(preview, Qt::Key_Return);
     QCOMPARE(plan().nodes.size(), 8);
     QCOMPARE(plan().nodes[6].ip, u"10.0.0.9"_s);
-    QCOMPARE(plan().nodes[7].hostName, u"das.qa.wso2.receiver3"_s);
+    QCOMPARE(plan().nodes[7].hostName, u"receiver3.example.com"_s);
     QCOMPARE(table().selectedRows(), (QList<int>{6, 7}));
     QVERIFY(table().hasFocus());
     QCOMPARE(steps().count(), 1);
@@ -299,7 +299,7 @@ void TestNodesPage::number_is_dragged_to_reorder()
 void TestNodesPage::range_previews_and_adds()
 {
     m_driver->click(u"addByRangeButton"_s);
-    m_driver->fill(u"rangeAddressesEdit"_s, u"192.168.48.[25-28]"_s);
+    m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-28]"_s);
     m_driver->fill(u"rangeNamesEdit"_s, u"indexer[3-6]"_s);
     m_driver->find<QCheckBox>(u"rangeReceiverCheck"_s)->click(); // of the current node
     m_driver->find<QCheckBox>(u"rangeIndexerCheck"_s)->click();
@@ -317,7 +317,7 @@ void TestNodesPage::range_previews_and_adds()
     QTest::keyClick(addresses, Qt::Key_Return);
     QCOMPARE(plan().nodes.size(), 11);
     QCOMPARE(m_driver->step(), u"nodes"_s);
-    QCOMPARE(plan().nodes[7].hostName, u"das.qa.wso2.indexer3"_s);
+    QCOMPARE(plan().nodes[7].hostName, u"indexer3.example.com"_s);
     QCOMPARE(plan().nodes[7].roles, Roles(Role::Indexer));
     QCOMPARE(table().selectedRows(), (QList<int>{7, 8, 9, 10}));
     QVERIFY(!m_driver->find<AddRangePopover>(u"addRangePopover"_s)->isVisible());
@@ -330,10 +330,10 @@ void TestNodesPage::range_says_what_is_wrong()
     const auto *add = m_driver->find<QPushButton>(u"rangeAddButton"_s);
     const auto *state = m_driver->find<QLabel>(u"rangeStateLabel"_s);
     QVERIFY(!add->isEnabled());
-    m_driver->fill(u"rangeAddressesEdit"_s, u"192.168.48.[25-"_s);
+    m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-"_s);
     QVERIFY(state->text().contains("is missing"_L1));
     QVERIFY(!add->isEnabled());
-    m_driver->fill(u"rangeAddressesEdit"_s, u"192.168.48.[25-27]"_s);
+    m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-27]"_s);
     QVERIFY(add->isEnabled());
     m_driver->fill(u"rangeNamesEdit"_s, u"das[1-2]"_s);
     QVERIFY(state->text().contains("2 names for 3 nodes"_L1));

@@ -102,7 +102,7 @@ void TestNodeTableModel::rows_keep_their_identity_when_moved()
     const QPersistentModelIndex dashboard = m_model->cell(6, NodeColumn::Address);
     m_session->update(u"move"_s, [](ClusterPlan &plan) { plan.nodes.move(6, 1); });
     QCOMPARE(dashboard.row(), 1);
-    QCOMPARE(dashboard.data().toString(), u"192.168.48.26"_s);
+    QCOMPARE(dashboard.data().toString(), u"192.0.2.26"_s);
     m_session->update(u"add"_s, [](ClusterPlan &plan) { addNode(plan, nullptr, 0); });
     QCOMPARE(dashboard.row(), 2);
     m_session->update(u"remove"_s, [](ClusterPlan &plan) { removeRows(plan, {2}); });
@@ -180,7 +180,7 @@ void TestNodeTableModel::edits_fill_and_count_data()
         [=](ClusterPlan &p) { setCells(p, rows, Port, u"4100"_s); }, Port,
         {u"4100"_s, u"4100"_s, u"4100"_s});
     row("filled addresses count up", [=](ClusterPlan &p) { fillDown(p, rows, Address, false); },
-        Address, {u"192.168.48.205"_s, u"192.168.48.206"_s, u"192.168.48.207"_s});
+        Address, {u"192.0.2.205"_s, u"192.0.2.206"_s, u"192.0.2.207"_s});
     row("filled ports count up", [=](ClusterPlan &p) { fillDown(p, rows, Port, false); }, Port,
         {u"4000"_s, u"4001"_s, u"4002"_s});
     row("filled folders follow the node", [=](ClusterPlan &p) { fillDown(p, rows, Home, false); },
@@ -188,7 +188,7 @@ void TestNodeTableModel::edits_fill_and_count_data()
         {u"/home/receiver1/wso2das-3.0.0"_s, u"/home/receiver2/wso2das-3.0.0"_s,
          u"/home/analyzer1/wso2das-3.0.0"_s});
     row("copied only", [=](ClusterPlan &p) { fillDown(p, rows, Address, true); }, Address,
-        {u"192.168.48.205"_s, u"192.168.48.205"_s, u"192.168.48.205"_s});
+        {u"192.0.2.205"_s, u"192.0.2.205"_s, u"192.0.2.205"_s});
     row("roles are copied", [=](ClusterPlan &p) { fillDown(p, rows, Receiver, false); }, Receiver,
         {u"yes"_s, u"yes"_s, u"yes"_s});
     row("copies stand below, on the same machine",

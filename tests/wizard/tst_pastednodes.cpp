@@ -130,7 +130,7 @@ void TestPastedNodes::newNode_FollowsItsNameAndTheOthers()
     QCOMPARE(m_plan.nodes.size(), 9);
     NodePlan edge = m_plan.nodes[7];
     QCOMPARE(edge.roles, Roles(Role::Receiver));
-    QCOMPARE(edge.hostName, u"das.qa.wso2.edge1"_s);
+    QCOMPARE(edge.hostName, u"edge1.example.com"_s);
     QCOMPARE(edge.database, u"dasedge1"_s);
     QCOMPARE(edge.home, u"/home/edge1/wso2das-3.0.0"_s);
     QCOMPARE(m_plan.nodes[8].roles, Roles(Role::Indexer)); // as indexer1 and indexer2
@@ -146,7 +146,7 @@ void TestPastedNodes::namesThatAreThere_CanBeNewNodes()
     paste(u"receiver1\treceiver\t10.0.0.1"_s, false);
     QCOMPARE(m_plan.nodes.size(), 8);
     QCOMPARE(m_plan.nodes[7].id, u"receiver3"_s);
-    QCOMPARE(m_plan.nodes[0].ip, u"192.168.48.205"_s);
+    QCOMPARE(m_plan.nodes[0].ip, u"192.0.2.205"_s);
 }
 
 void TestPastedNodes::nodesOnOneMachine_GetPortsOfTheirOwn()

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kMysqlKey = u"mysql://root@10.100.7.53:3306"_s;
+const QString kMysqlKey = u"mysql://root@192.0.2.53:3306"_s;
 const QString kSvnKey = u"svn das http://svn.example.com/svn/das300rc_repo"_s;
 
 /// A page over a session whose passwords are looked for in a ring.

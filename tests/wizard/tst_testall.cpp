@@ -65,24 +65,24 @@ QList<ProbeTask> pictured()
 {
     return {
         scriptedTask(
-            u"databases"_s, u"10.100.7.53:3306"_s, u"connections/main/host"_s,
+            u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{u"Server"_s, Passed, u"MySQL 5.7.44"_s, {}, {{u"version"_s, u"5.7.44"_s}}},
              {u"Connections"_s, Failed, u"The server allows 151, this cluster may open 2,100"_s,
               u"Set max_connections to 2200 in my.cnf"_s}}),
-        memberTask(u"das300-hdfs-master"_s, Passed, u"leader"_s),
-        memberTask(u"das300-hdfs-slave1"_s, Passed, u"follower"_s),
-        memberTask(u"das300-hdfs-slave2"_s, Failed,
-                   u"das300-hdfs-slave2:2181 did not respond within 3 s"_s),
-        scriptedTask(u"hbase"_s, u"das300-hdfs-master:60000"_s, u"eventStore/hbaseMaster"_s,
+        memberTask(u"hbase1.example.com"_s, Passed, u"leader"_s),
+        memberTask(u"hbase2.example.com"_s, Passed, u"follower"_s),
+        memberTask(u"hbase3.example.com"_s, Failed,
+                   u"hbase3.example.com:2181 did not respond within 3 s"_s),
+        scriptedTask(u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
                      {{u"Version"_s, Passed, u"HBase 1.1.2"_s, {}, {{u"version"_s, u"1.1.2"_s}}}}),
-        scriptedTask(u"hdfs"_s, u"das300-hdfs-master:9000"_s, u"eventStore/hdfs"_s,
-                     {{u"Mode"_s, Warned, u"das300-hdfs-master:9000 is in safe mode"_s}}),
+        scriptedTask(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
+                     {{u"Mode"_s, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
         scriptedTask(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
                      {{u"Server"_s, Failed, u"svn.example.com:80 refuses the connection"_s,
                        u"Start the server"_s},
                       {u"Sign-in"_s, Skipped, u"The server does not respond"_s}}),
         scriptedTask(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
-                     {{u"Name"_s, Failed, u"das.qa.wso2.receiver2 does not resolve"_s,
+                     {{u"Name"_s, Failed, u"receiver2.example.com does not resolve"_s,
                        u"Add it to the DNS"_s}})};
 }
 
@@ -222,11 +222,11 @@ private slots:
                  u"error: The server allows 151, this cluster may open 2,100; 11 databases"_s);
         QVERIFY2(page.tableRow(u"HBase 1.1.2"_s).startsWith("warning: "_L1),
                  qPrintable(page.tableRow(u"HBase 1.1.2"_s)));
-        QVERIFY(page.tableRow(u"HBase 1.1.2"_s).contains("slave2: error"_L1));
-        QVERIFY(page.tableRow(u"HBase 1.1.2"_s).contains("slave1: passed"_L1));
-        QCOMPARE(page.tableRow(u"HDFS"_s), u"warning: das300-hdfs-master:9000 is in safe mode"_s);
+        QVERIFY(page.tableRow(u"HBase 1.1.2"_s).contains("hbase3: error"_L1));
+        QVERIFY(page.tableRow(u"HBase 1.1.2"_s).contains("hbase2: passed"_L1));
+        QCOMPARE(page.tableRow(u"HDFS"_s), u"warning: hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(page.tableRow(u"Subversion"_s).startsWith("cannot be reached: "_L1));
-        QCOMPARE(page.tableRow(u"receiver2"_s), u"error: das.qa.wso2.receiver2 does not resolve"_s);
+        QCOMPARE(page.tableRow(u"receiver2"_s), u"error: receiver2.example.com does not resolve"_s);
         QCOMPARE(page.driver.reason(), u"4 connections failed, 1 warning (you can continue)"_s);
         QVERIFY(page.driver.isNextEnabled());
         QVERIFY(page.boxes().boxToolTip(u"service:svn"_s).contains("refuses"_L1));
@@ -248,10 +248,10 @@ private slots:
         page.driver.shot(u"topology-tested-selected"_s);
         page.boxes().selectBox(u"node:receiver2"_s);
         QCOMPARE(page.text(u"topologySelectionFinding"_s),
-                 u"das.qa.wso2.receiver2 does not resolve"_s);
+                 u"receiver2.example.com does not resolve"_s);
         page.boxes().selectBox(u"service:hbase"_s);
         QCOMPARE(page.text(u"topologySelectionFinding"_s),
-                 u"das300-hdfs-slave2:2181 did not respond within 3 s"_s);
+                 u"hbase3.example.com:2181 did not respond within 3 s"_s);
         page.boxes().selectBox(u"node:receiver1"_s);
         QVERIFY(!page.driver.find(u"topologySelectionFinding"_s)->isVisible());
         page.boxes().selectBox(u"service:svn"_s);

@@ -119,8 +119,8 @@ private slots:
                           page.middleOf(u"node:receiver2"_s));
         QCOMPARE(page.boxes().selectedBox(), u"node:receiver2"_s);
         QCOMPARE(page.table->selectedBox(), u"node:receiver2"_s);
-        QCOMPARE(page.text(u"topologySelectionName"_s), u"receiver2   192.168.48.205"_s);
-        QVERIFY(page.text(u"topologySelectionFinding"_s).contains("192.168.48.205:4000"_L1));
+        QCOMPARE(page.text(u"topologySelectionName"_s), u"receiver2   192.0.2.205"_s);
+        QVERIFY(page.text(u"topologySelectionFinding"_s).contains("192.0.2.205:4000"_L1));
         QVERIFY(page.text(u"topologySelectionPorts"_s)
                     .startsWith("Cluster 4000. HTTPS 9443, HTTP 9763. Thrift 7611, 7711. "_L1));
         QApplication::processEvents();
@@ -399,11 +399,11 @@ private slots:
         table.selectBox(u"node:receiver2"_s);
         const QPersistentModelIndex kept = table.currentIndex();
         ClusterPlan changed = plan;
-        changed.nodes[1].ip = u"192.168.48.99"_s;
+        changed.nodes[1].ip = u"192.0.2.99"_s;
         table.setRows(rows(changed));
         QVERIFY(kept.isValid());
         QCOMPARE(kept.sibling(kept.row(), TopologyTableView::Address).data().toString(),
-                 u"192.168.48.99"_s);
+                 u"192.0.2.99"_s);
         changed.nodes.removeFirst();
         table.setRows(rows(changed));
         table.selectBox(u"node:receiver1"_s);

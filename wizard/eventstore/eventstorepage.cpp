@@ -151,7 +151,7 @@ void EventStorePage::addHBaseRows()
     m_masterRow->addLine({.where = u"eventStore/hbaseMaster"_s,
                           .name = u"hbaseMasterEdit"_s,
                           .width = kHostWidth,
-                          .placeholder = u"hbase1:60000"_s});
+                          .placeholder = u"hbase1.example.com:60000"_s});
     m_hdfsRow = m_form->addRow();
     m_hdfsRow->addLine({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostWidth});
     m_hdfsRow->addLine({u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidth});

@@ -1,6 +1,6 @@
 f689144d0c27959eb4bae176fa951e38d540bb0bb579aa7c1f9795a45abd871a  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
 f689144d0c27959eb4bae176fa951e38d540bb0bb579aa7c1f9795a45abd871a  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-897984b2ebde5deda039d0eeaf21b1ca8fb39abfa8c5e926bc642b38ea3d1ea8  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+774c08fbd33ec464d3282afb2aafc7ac72d1b79e02189e6d6a403f6176d89946  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
 289d396c300ec47cb5819ab82bd37d59235c54198db5128107039ab63fd3e911  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
-897984b2ebde5deda039d0eeaf21b1ca8fb39abfa8c5e926bc642b38ea3d1ea8  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-5953638d2ce055391b1bfdd4bb0fbad23da4157f8e6c5cabdedec66589055164  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+774c08fbd33ec464d3282afb2aafc7ac72d1b79e02189e6d6a403f6176d89946  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+6bc5bb47cb77b8058a58295f7579ab62b188113d9ccff01f7e308c06fd0d3fff  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh

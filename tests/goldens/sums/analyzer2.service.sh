@@ -1,6 +1,6 @@
 89d9f3e5e46dde72fdb387fe94ea0420426ddbe8660925412836539920edd94b  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
 89d9f3e5e46dde72fdb387fe94ea0420426ddbe8660925412836539920edd94b  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-0f84d424cfac7332577b658569049bfa2b0b45ca3db385759d587768af6299db  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+65ab38a7170658764a17b67cbd1c3c778806f2f0920ad72ff2cbd4a62b8d6a64  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
 24ae14cd905cbf8039137605a3aee0466e77b50315d153a1159096c30fb93a21  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
-0f84d424cfac7332577b658569049bfa2b0b45ca3db385759d587768af6299db  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-cb54a156f77052f97438c18351ea3c7f4292a8a4ea11a8af4cba8b1aa5ff8783  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+65ab38a7170658764a17b67cbd1c3c778806f2f0920ad72ff2cbd4a62b8d6a64  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+3282495e03cd0f9f25130bf6b74a5a4ba5ee5d8cabb029a51f9167972f464ebc  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh

@@ -5,13 +5,13 @@ all:
     das:
       hosts:
         intake1:
-          ansible_host: "192.168.48.21"
+          ansible_host: "192.0.2.21"
         intake2:
-          ansible_host: "192.168.48.22"
+          ansible_host: "192.0.2.22"
         evaluation1:
-          ansible_host: "192.168.48.23"
+          ansible_host: "192.0.2.23"
         evaluation2:
-          ansible_host: "192.168.48.24"
+          ansible_host: "192.0.2.24"
     das_first:
       hosts:
         intake1: {}

@@ -1,4 +1,4 @@
--- Databases of WSO2 DAS 3.0.0 for MySQL on 10.100.7.53, port 3306.
+-- Databases of WSO2 DAS 3.0.0 for MySQL on 192.0.2.53, port 3306.
 -- Existing databases are not changed.
 -- The user root needs all privileges on each of them.
 -- The tables need these character sets.

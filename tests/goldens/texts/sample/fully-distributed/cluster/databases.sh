@@ -15,33 +15,33 @@ ask() { # SERVER, USER
 }
 
 # MySQL
-ask '10.100.7.53, root'
+ask '192.0.2.53, root'
 MYSQL_PWD=$password
 export MYSQL_PWD
-mysql -h 10.100.7.53 -P 3306 -u root < "$here"/create-databases.sql
-case $(mysql -N -h 10.100.7.53 -P 3306 -u root -e 'SELECT VERSION()') in
+mysql -h 192.0.2.53 -P 3306 -u root < "$here"/create-databases.sql
+case $(mysql -N -h 192.0.2.53 -P 3306 -u root -e 'SELECT VERSION()') in
 5.[0-6].* | *MariaDB*)
-mysql -h 10.100.7.53 -P 3306 -u root dasreceiver1 < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root dasreceiver2 < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root dasanalyzer1 < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root dasanalyzer2 < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root dasindexer1 < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root dasindexer2 < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root dasdashboard < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root userdb < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root regdb < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root metrics < dbscripts/metrics/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasreceiver1 < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasreceiver2 < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasanalyzer1 < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasanalyzer2 < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasindexer1 < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasindexer2 < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root dasdashboard < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root userdb < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root regdb < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root metrics < dbscripts/metrics/mysql.sql
 ;;
 *)
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasreceiver1 < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasreceiver2 < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasanalyzer1 < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasanalyzer2 < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasindexer1 < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasindexer2 < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root dasdashboard < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root userdb < dbscripts/mysql.sql
-mysql --init-command="SET SESSION sql_mode=''" -h 10.100.7.53 -P 3306 -u root regdb < dbscripts/mysql.sql
-mysql -h 10.100.7.53 -P 3306 -u root metrics < dbscripts/metrics/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasreceiver1 < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasreceiver2 < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasanalyzer1 < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasanalyzer2 < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasindexer1 < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasindexer2 < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root dasdashboard < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root userdb < dbscripts/mysql.sql
+mysql --init-command="SET SESSION sql_mode=''" -h 192.0.2.53 -P 3306 -u root regdb < dbscripts/mysql.sql
+mysql -h 192.0.2.53 -P 3306 -u root metrics < dbscripts/metrics/mysql.sql
 ;;
 esac

@@ -5,19 +5,19 @@ all:
     das:
       hosts:
         receiver1:
-          ansible_host: "192.168.48.205"
+          ansible_host: "192.0.2.205"
         receiver2:
-          ansible_host: "192.168.48.21"
+          ansible_host: "192.0.2.21"
         analyzer1:
-          ansible_host: "192.168.48.22"
+          ansible_host: "192.0.2.22"
         analyzer2:
-          ansible_host: "192.168.48.23"
+          ansible_host: "192.0.2.23"
         indexer1:
-          ansible_host: "192.168.48.24"
+          ansible_host: "192.0.2.24"
         indexer2:
-          ansible_host: "192.168.48.25"
+          ansible_host: "192.0.2.25"
         dashboard:
-          ansible_host: "192.168.48.26"
+          ansible_host: "192.0.2.26"
     das_first:
       hosts:
         receiver1: {}

@@ -5,9 +5,9 @@ all:
     das:
       hosts:
         node1:
-          ansible_host: "172.18.1.217"
+          ansible_host: "192.0.2.217"
         node2:
-          ansible_host: "172.18.1.218"
+          ansible_host: "192.0.2.218"
     das_first:
       hosts:
         node1: {}

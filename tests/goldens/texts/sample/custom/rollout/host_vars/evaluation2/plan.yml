@@ -5,9 +5,9 @@ das_roles:
   - "analyzer"
   - "dashboard"
 das_home: "/home/evaluation2/wso2das-3.0.0"
-das_address: "192.168.48.24:4000"
+das_address: "192.0.2.24:4000"
 das_own:
-  address: "192.168.48.24"
+  address: "192.0.2.24"
   home: "/home/evaluation2/wso2das-3.0.0"
   domain: "wso2.qa.das.domain"
 das_start: "sh bin/wso2server.sh start -DdisableEventSink=true -DdisableDataPurging=true -DdisableIndexing=true -DenableAnalyticsStats=true"

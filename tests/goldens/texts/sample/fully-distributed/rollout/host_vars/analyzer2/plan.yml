@@ -4,9 +4,9 @@ das_id: "analyzer2"
 das_roles:
   - "analyzer"
 das_home: "/home/analyzer2/wso2das-3.0.0"
-das_address: "192.168.48.23:4000"
+das_address: "192.0.2.23:4000"
 das_own:
-  address: "192.168.48.23"
+  address: "192.0.2.23"
   home: "/home/analyzer2/wso2das-3.0.0"
   domain: "wso2.qa.das.domain"
 das_start: "sh bin/wso2server.sh -analyzerNode start"

@@ -11,15 +11,15 @@ das_id_files:
   []
 das_nodes:
   - id: "node1"
-    address: "172.18.1.217"
+    address: "192.0.2.217"
     home: "/home/node1/wso2das-3.0.0"
   - id: "node2"
-    address: "172.18.1.218"
+    address: "192.0.2.218"
     home: "/home/node2/wso2das-3.0.0"
 das_witness: "{{ groups['das_first'][0] }}"
 das_hosts_lines:
-  - "172.18.1.217 das.qa.wso2.node1 mgt.das.qa.wso2.node1"
-  - "172.18.1.218 das.qa.wso2.node2 mgt.das.qa.wso2.node2"
+  - "192.0.2.217 node1.example.com mgt.node1.example.com"
+  - "192.0.2.218 node2.example.com mgt.node2.example.com"
 das_mysql_password: "{{ vault_mysql_password }}"
 das_needs_svn_password: true
 das_svn_password: "{{ vault_svn_password }}"

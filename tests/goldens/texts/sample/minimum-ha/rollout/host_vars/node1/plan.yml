@@ -7,9 +7,9 @@ das_roles:
   - "analyzer"
   - "dashboard"
 das_home: "/home/node1/wso2das-3.0.0"
-das_address: "172.18.1.217:4000"
+das_address: "192.0.2.217:4000"
 das_own:
-  address: "172.18.1.217"
+  address: "192.0.2.217"
   home: "/home/node1/wso2das-3.0.0"
   domain: "wso2.qa.das.domain"
 das_start: "sh bin/wso2server.sh start"

@@ -7,9 +7,9 @@ das_roles:
   - "analyzer"
   - "dashboard"
 das_home: "/home/node2/wso2das-3.0.0"
-das_address: "172.18.1.218:4000"
+das_address: "192.0.2.218:4000"
 das_own:
-  address: "172.18.1.218"
+  address: "192.0.2.218"
   home: "/home/node2/wso2das-3.0.0"
   domain: "wso2.qa.das.domain"
 das_start: "sh bin/wso2server.sh start"
