@@ -318,9 +318,11 @@ das_add_test(servers/tst_svnprobe das_testservers LABELS server)
 das_add_test(servers/tst_zookeeperprobe das_testservers LABELS server)
 
 # The Python of the playbooks, as Ansible runs it.
-add_test(NAME tst_memory COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ansible/tst_memory.py
-                                 ${PROJECT_SOURCE_DIR}/resources/ansible)
-set_tests_properties(tst_memory PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
+foreach(name tst_memory tst_modules)
+    add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ansible/${name}.py
+                                  ${PROJECT_SOURCE_DIR}/resources/ansible)
+    set_tests_properties(${name} PROPERTIES LABELS unit SKIP_RETURN_CODE 77)
+endforeach()
 
 target_compile_definitions(tst_wizardhelp PRIVATE DAS_SETUP_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
 add_dependencies(tst_wizardhelp das-setup-wizard)

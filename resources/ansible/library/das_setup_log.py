@@ -74,7 +74,10 @@ def main():
         ),
         supports_check_mode=True)
     with as_owner(os.path.dirname(module.params['path'])):
-        run(module, module.params['path'])
+        result = run(module, module.params['path'])
+    if 'msg' in result:
+        module.fail_json(**result)
+    module.exit_json(**result)
 
 
 def run(module, path):
@@ -84,9 +87,9 @@ def run(module, path):
     wait(lambda: found(path, line, undone_by, must_stand)[0] is not None, 0 if module.check_mode else module.params['timeout'])
     said, files = found(path, line, undone_by, must_stand)
     if said is None:
-        module.fail_json(msg=module.params['fail_msg'] or '%s: there is no line "%s"; the last lines of the log say why'
-                         % (path, module.params['line']), log=last_lines(path))
-    module.exit_json(changed=False, said=to_text(said), files=files)
+        return dict(msg=module.params['fail_msg'] or '%s: there is no line "%s"; the last lines of the log say why'
+                    % (path, module.params['line']), log=last_lines(path))
+    return dict(changed=False, said=to_text(said), files=files)
 
 
 if __name__ == '__main__':

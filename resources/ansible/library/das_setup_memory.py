@@ -63,7 +63,8 @@ def main():
         ),
         supports_check_mode=True)
     with as_owner(module.params['home']):
-        run(module, module.params['home'])
+        result = run(module, module.params['home'])
+    module.exit_json(**result)
 
 
 def run(module, home):
@@ -82,8 +83,8 @@ def run(module, home):
             remember(home, new)
     said = '' if memory.get('own') else 'it is not of this cluster, and stays as it is'
     told = dict((key, value) for key, value in memory.items() if key not in ('earlier', 'was'))
-    module.exit_json(changed=changed, said=said, memory=told, id=own_id(home, module.params['id_files']),
-                     writes=writes_since(home, memory), was=memory.get('was', dict(ran=bool(memory.get('before')))))
+    return dict(changed=changed, said=said, memory=told, id=own_id(home, module.params['id_files']),
+                writes=writes_since(home, memory), was=memory.get('was', dict(ran=bool(memory.get('before')))))
 
 
 if __name__ == '__main__':

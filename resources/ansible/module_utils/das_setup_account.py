@@ -12,7 +12,10 @@ import pwd
 
 @contextlib.contextmanager
 def as_owner(folder):
-    """Root does nothing below such a folder, where each name may be a link that leads to files of others."""
+    """Root does nothing below such a folder, where each name may be a link that leads to files of others.
+
+    Call exit_json and fail_json only after this block. Since ansible-core 2.19 they load code from a file that only root can read.
+    """
     status = os.stat(folder) if os.path.isdir(folder) else None
     if os.geteuid() != 0 or status is None or status.st_uid == 0:
         yield
