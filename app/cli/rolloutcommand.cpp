@@ -258,7 +258,9 @@ Command rolloutCommand()
          {u"--user"_s, OptionKind::Text,
           Text::tr("The SSH user. Default: from your SSH configuration"), u"NAME"_s},
          {u"--owner"_s, OptionKind::Text,
-          Text::tr("The user that runs the servers, if it is not the SSH user. Requires sudo"),
+          Text::tr(
+              "The user that owns the installation folders and runs the servers. Requires sudo. "
+              "Default: the owner of each folder, who must be the SSH user unless that is root"),
           u"NAME"_s},
          newKeysOption(),
          settingsOption(),

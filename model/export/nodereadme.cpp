@@ -161,7 +161,7 @@ QString startStep(const ProductProfile &profile, const ClusterPlan &plan, const 
            "Check whether this host is ready:\n\n"
            "```sh\nsh %5/das-setup/check.sh %2\n```\n\n"
            "Create %1the shared databases first, and start the nodes in order, as described in "
-           "`RUNBOOK.md`.\n\n"
+           "`RUNBOOK.md`. Start the server as the owner of the installation folder:\n\n"
            "```sh\ncd %2\n%3\n```\n\n"
            "The log is `%4`.\n"_s.arg(
                node.database.isEmpty() ? QString()
@@ -178,7 +178,9 @@ QString rebootStep(const ClusterPlan &plan, const NodePlan &node, const QString 
                               ? u" Save the keystore password in the file `password-persist`."_s
                               : QString();
     return u"\n## 4. Start at boot\n\n"
-           "This makes the server a systemd service:\n\n"
+           "This makes the server a systemd service that runs as the owner of the installation "
+           "folder. "
+           "Root runs the script, so use a copy that the server's user cannot have changed:\n\n"
            "```sh\nsudo sh %1/das-setup/service.sh %2\n```\n\n"
            "From then on, use `sudo systemctl start %3` and `stop`. `journalctl -u %3` shows the "
            "launcher's output.%4 To remove the service, add `--remove`.\n"_s.arg(

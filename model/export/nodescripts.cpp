@@ -218,7 +218,8 @@ QByteArray startScript(const ProductProfile &profile, const ClusterPlan &plan, c
         assignment("log"_L1, logFile(profile)) +
         assignment("members"_L1, membersBefore(plan, node).join(u'\n')) +
         u"\nstart_server() {\n    %1\n}\n\n"_s.arg(startLine(profile, node, flagsInLauncher)) +
-        resourceText(u"server.sh"_s) + u'\n' + resourceText(u"start.sh"_s);
+        resourceText(u"owner.sh"_s) + u'\n' + resourceText(u"server.sh"_s) + u'\n' +
+        resourceText(u"start.sh"_s);
     return text.toUtf8();
 }
 

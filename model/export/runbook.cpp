@@ -238,6 +238,8 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
     QString text =
         u"\n"
         "## 4. Start\n\n"
+        "Start each server as the owner of its installation folder. Root runs `service.sh`, so use "
+        "a copy of it that the server's user cannot have changed.\n\n"
         "Start the nodes of one step together, in this order. Do not wait until the first "
         "one has started%1.\n"_s.arg(profile.traits.taskServerCount
                                          ? u": it waits for the second one of its role"_s

@@ -27,7 +27,7 @@ enum class RolloutPause : quint8 {
 /// How this computer signs in to the nodes, and what the servers run as.
 struct RolloutAccess {
     QString user = {};         ///< empty: as the SSH configuration has it
-    QString owner = {};        ///< of the homes and servers, reached by sudo; empty: who signs in
+    QString owner = {};        ///< of the homes and servers, reached by sudo; empty: folder's owner
     QString sudoPassword = {}; ///< empty: sudo asks for none
     QString settings = {}; ///< a file as settings.yml of writeAnsible(), which wins; may be empty
     /// Fingerprints of new hosts (NodeProgress::newKey) that the user has seen and accepted.

@@ -3,7 +3,7 @@
 # The last line is "ended CODE": 0 all is done, 1 the server runs again as before, 2 nothing was touched, 3 it does not run. Lines
 # that begin with ">" are of the server's log.
 # The environment says more: das_start and das_started_as, the lines that start the server now and before; das_account, which runs
-# it, else whoever ran it last; das_service, that of systemd to make; das_goal, what its log has to say; das_timeout, seconds; das_folder, which goes at the end.
+# it, else the owner of DAS_HOME; das_service, that of systemd to make; das_goal, what its log has to say; das_timeout, seconds; das_folder, which goes at the end.
 usage='DAS_HOME STEP...    (service, stop, apply, rollback, start)'
 
 signs='Starting WSO2 Carbon|Cluster initialization completed|WSO2 Carbon started in [0-9]+ sec'
@@ -98,11 +98,28 @@ start_server() { # LINE
 run_line() { # LINE
     if [ "$is_service" = 1 ]; then
         systemctl start "$das_service"
-    elif [ "$user" = 0 ] && [ "${das_account:-root}" != root ]; then
-        (cd -- "$home" && su "$das_account" -s /bin/sh -c "$1") # which sets its limits too
-    else
+    elif [ "$user" != 0 ]; then
         (cd -- "$home" && sh -c "$1")
+    elif [ "$(id -u -- "$das_account")" = 0 ]; then
+        (require_root_owns "$home" && cd -- "$home" && sh -c "$1")
+    else
+        (cd -- "$home" && su "$das_account" -s /bin/sh -c "$1") # which sets its limits too
     fi </dev/null
+}
+
+# Refuses the job if root cannot start the server as das_account. This runs before the first step, because a server that was
+# stopped could not be started again. A server that ran as another user has left files that das_account cannot write.
+check_account() {
+    [ "$user" = 0 ] || return 0
+    account_id=$(id -u -- "$das_account" 2>/dev/null) || refuse "create the user $das_account: it does not exist on this host"
+    [ "$account_id" != 0 ] || require_root_owns "$home"
+    server=$(server_of "$server_home")
+    read -r _ _ last_id _ <<LAST
+$(if [ -n "$server" ]; then ls -ldn "/proc/$server"; else as_owner ls -ldn -- "$log_file"; fi 2>/dev/null)
+LAST
+    if [ "${last_id:-$account_id}" != "$account_id" ]; then
+        refuse "the server must run as $das_account, but last ran as user $last_id. Stop it, then run: chown -R $das_account: '$home'"
+    fi
 }
 
 # Whether a restart has waited half a minute for task servers. The others run, so Hazelcast has lost their count, and only another
@@ -176,13 +193,10 @@ shift
 server_home=$home${analytics_folder:+/$analytics_folder}
 log_file=$home/$log
 room=$backups/job/room
-if [ -z "$das_account" ]; then # root must not take over the server of another user
-    server=$(server_of "$server_home")
-    read -r _ _ das_account _ <<LAST
-$(if [ -n "$server" ]; then ls -ld "/proc/$server"; else as_owner ls -ld -- "$log_file"; fi 2>/dev/null)
-LAST
-    id -u -- "$das_account" >/dev/null 2>&1 || das_account=
-fi
+das_account=${das_account:-$account}
+case " $* " in
+*" start "*) check_account ;;
+esac
 for step in "$@"; do
     case $step in
     service) make_service || exit 2 ;;

@@ -33,6 +33,14 @@ NAMES
     fi
 }
 
+# Refuses to continue unless the folder $1 and everything in it belong to root. A server may run as root only from such a folder.
+require_root_owns() { # FOLDER
+    foreign=$(find "$1/" ! -user 0 | sed -n 1p) # with head, find would complain of a broken pipe
+    if [ -n "$foreign" ]; then
+        refuse "run the server as the owner of its files, not as root: $foreign belongs to another user"
+    fi
+}
+
 # as_owner COMMAND...: runs it as the owner of the home. Root does nothing below it, where each name
 # may be a link that leads to files of others.
 as_owner() {

@@ -119,6 +119,9 @@ if is_done; then
 fi
 [ "$only_check" = 0 ] || exit 1
 [ "$user" = 0 ] || refuse "only root may do this: run it with sudo"
+if [ "$action" = install ] && [ "$owner" = 0 ]; then
+    require_root_owns "$home"
+fi
 "${action}_unit" || exit 3
 if [ "$action" = install ]; then
     say "$node: $service starts at boot. To start it now, run: systemctl start $service"

@@ -8,12 +8,15 @@ is_any_open() {
 }
 
 cd -- "${1:-${DAS_HOME:-$plan_home}}" || exit 3
-folder=$PWD${analytics_folder:+/$analytics_folder}
+home=$PWD
+folder=$home${analytics_folder:+/$analytics_folder}
 server=$(server_of "$folder")
 if [ -n "$server" ]; then
     echo "$node runs already, as process $server"
     exit 0
 fi
+
+[ "$(id -u)" != 0 ] || require_root_owns "$home"
 
 # Of two servers that fill an empty user database at the same time, one stays without its user manager.
 if [ ! -e "$log" ] && [ -n "$members" ] && ! is_any_open; then

@@ -85,5 +85,13 @@ class Modules(unittest.TestCase):
                 answer = self.run_module(name, arguments)
                 self.assertEqual((answer.has_failed, answer.user_id), (has_failed, 0))
 
+    def test_default_account_is_the_owner_of_the_installation_folder(self):
+        for home, given, expected in ((self.home, '', OWNER.pw_name), (self.home + '/new/das', '', OWNER.pw_name),
+                                      (self.home, 'nobody', 'nobody'), ('/usr', '', '')):
+            with self.subTest(home, account=given):
+                arguments = dict(do='runs', home=home, pid_file='wso2carbon.pid', account=given)
+                self.run_module('das_setup', arguments)
+                self.assertEqual(arguments['account'], expected)
+
 
 unittest.main()

@@ -385,6 +385,7 @@ private slots:
         QTest::newRow("apply.sh") << u"apply.sh"_s;
         QTest::newRow("rollback.sh") << u"rollback.sh"_s;
         QTest::newRow("check.sh") << u"check.sh"_s;
+        QTest::newRow("start.sh") << u"start.sh"_s;
         QTest::newRow("service.sh") << u"service.sh"_s;
     }
     void scripts_pass_shellcheck()

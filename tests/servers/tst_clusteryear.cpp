@@ -112,6 +112,15 @@ private slots:
         news();
     }
 
+    /// Root has deployed without naming an owner.
+    void servers_run_as_the_owner_of_their_installation_folder()
+    {
+        for (const NodePlan &node : std::as_const(m_plan.nodes)) {
+            const QFileInfo process(u"/proc/%1"_s.arg(test::StandInJava::processOf(node.home)));
+            QCOMPARE(process.owner(), QString::fromLatin1(test::kServerAccount));
+        }
+    }
+
     void another_password_restarts_one_node_after_another()
     {
         setPassword("second-Passw0rd");
@@ -200,7 +209,8 @@ private slots:
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"JAVA_HOME"_s, m_cluster.java.home());
         boot.setProcessEnvironment(environment);
-        boot.start(u"sh"_s, {u"bin/wso2server.sh"_s, u"-indexerNode"_s, u"start"_s});
+        boot.start(u"su"_s, {QString::fromLatin1(test::kServerAccount), u"-s"_s, u"/bin/sh"_s,
+                             u"-c"_s, u"sh bin/wso2server.sh -indexerNode start"_s});
         QVERIFY(boot.waitForFinished());
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.java.running(), m_plan.nodes.size(), 60'000);
         QCOMPARE(news(), u"+indexer1"_s);

@@ -115,6 +115,18 @@ private slots:
         m_machine.run({u"rm"_s, theirs});
     }
 
+    void no_service_runs_as_root_from_files_of_another_user()
+    {
+        const auto giveHomeTo = [this](const QString &user) {
+            return QProcess::execute(u"chown"_s, {user, m_machine.path(kHome)});
+        };
+        QCOMPARE(giveHomeTo(u"0"_s), 0);
+        const QString output = service({}, 2);
+        QCOMPARE(giveHomeTo(QString::number(kAccount)), 0);
+        QVERIFY2(output.contains("belongs to another user"_L1), qPrintable(output));
+        QCOMPARE(property(u"LoadState"_s), u"not-found"_s);
+    }
+
     void unit_is_as_systemd_wants_it()
     {
         service({u"--check"_s}, 1);

@@ -27,10 +27,13 @@ RolloutFields::RolloutFields(const RolloutAccess &last)
                  RolloutTarget::tr("from your SSH configuration"),
                  RolloutTarget::tr("The user on the nodes who signs in with your SSH key. Leave it "
                                    "empty to use your SSH configuration."));
-    m_owner = add(1, RolloutTarget::tr("Run ser&vers as"), u"rolloutOwnerEdit"_s,
-                  RolloutTarget::tr("same as SSH user"),
-                  RolloutTarget::tr("The user who owns the installation folders and runs the "
-                                    "servers. DAS Setup changes to this user with sudo."));
+    m_owner =
+        add(1, RolloutTarget::tr("Run ser&vers as"), u"rolloutOwnerEdit"_s,
+            RolloutTarget::tr("owner of the folder"),
+            RolloutTarget::tr(
+                "The user who owns the installation folders and runs the "
+                "servers. DAS Setup changes to this user with sudo. Leave it empty if the SSH user "
+                "owns the folders or is root: each server then runs as the owner of its folder."));
     m_sudoPassword = add(2, RolloutTarget::tr("Pass&word for sudo"), u"rolloutSudoEdit"_s,
                          RolloutTarget::tr("not required"),
                          RolloutTarget::tr("The sudo password on the nodes. It is not saved."));

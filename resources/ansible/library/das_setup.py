@@ -74,7 +74,7 @@ options:
     description: Why it cannot be done.
     type: str
   account:
-    description: Whom the home belongs to, and who runs the server.
+    description: Whom the home belongs to, and who runs the server. Where root deploys, the default is the owner of the home.
     type: str
   pack:
     description: The pack's zip, on this computer. C(place) sends it along.
@@ -158,7 +158,7 @@ import os
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.das_setup_bundle import Refused
-from ansible.module_utils.das_setup_steps import STEPS
+from ansible.module_utils.das_setup_steps import STEPS, default_account
 
 
 def main():
@@ -182,6 +182,7 @@ def main():
         supports_check_mode=True)
     module.umask = os.umask(0o077)  # what the server writes is as open as ever
     module.params['home'] = module.params['home'].rstrip('/')
+    module.params['account'] = module.params['account'] or default_account(module.params['home'])
     try:
         module.exit_json(**STEPS[module.params['do']](module))
     except Refused as refused:

@@ -6,6 +6,7 @@ from __future__ import absolute_import, division, print_function
 __metaclass__ = type
 
 import os
+import pwd
 import re
 import shutil
 import tempfile
@@ -36,7 +37,16 @@ def java_home_of(module):
     return jdk if home.endswith('/jre') and os.path.isfile(os.path.join(jdk, 'bin', 'java')) else home
 
 
+def check_account(account):
+    try:
+        pwd.getpwnam(account)
+    except KeyError:
+        raise Refused('create the user %s: it does not exist on this host' % account)
+
+
 def check_java(module, java_home):
+    if module.params['account']:
+        check_account(module.params['account'])
     if not java_home:
         raise Refused('Java is missing: install a JDK, or set JAVA_HOME for this user')
     java = os.path.join(java_home, 'bin', 'java')

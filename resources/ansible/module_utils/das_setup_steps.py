@@ -18,7 +18,7 @@ from ansible.module_utils.das_setup_hosts import name_hosts
 from ansible.module_utils.das_setup_job import Job
 from ansible.module_utils.das_setup_memory import (
     begin, other_at_work, own_id, recall, settle, standing_writes, writes_since)
-from ansible.module_utils.das_setup_pack import check_room, is_missing, make, take_away
+from ansible.module_utils.das_setup_pack import check_room, folder_above, is_missing, make, take_away
 from ansible.module_utils.das_setup_run import server_of
 
 UNITS = '/etc/systemd/system/'
@@ -93,6 +93,13 @@ def user_of(path):
         return pwd.getpwuid(number).pw_name
     except KeyError:
         return str(number)
+
+
+def default_account(home):
+    """Returns the user that root runs the server and Java as: the owner of the installation folder, or of the folder in which it
+    will be created. Returns '' if the current user runs them."""
+    folder = home if os.path.isdir(home) else folder_above(os.path.abspath(home))
+    return user_of(folder) if os.geteuid() == 0 and os.stat(folder).st_uid != 0 else ''
 
 
 def check_home(module):
