@@ -28,7 +28,7 @@ namespace {
 const QString kResources = u":/das/ansible/"_s;
 const QString kSettings = u"settings.yml"_s;
 const QByteArray kRunbookNote =
-    "\n**With Ansible**, the playbooks do sections 3, 4 and 6: see `../README.md`. The bundles are "
+    "\n**With Ansible**, the playbooks do sections 3, 5 and 7: see `../README.md`. The bundles are "
     "`../bundles/HOST.zip`. They contain no passwords: Ansible adds them on the host.\n";
 
 QByteArray resource(const QString &name)

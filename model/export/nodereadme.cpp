@@ -148,8 +148,10 @@ QString vaultStep(const ProductProfile &profile, const ClusterPlan &plan, const 
 {
     if (!plan.cluster.secureVault)
         return {};
-    return u"\n## Encrypt the passwords\n\nBefore the first start:\n\n```sh\n%1\n```\n"_s.arg(
-               cipherToolCommand(profile, shellHome(node))) +
+    return u"\n## Encrypt the passwords\n\n"
+           "First replace the default key, as described in section 4 of `RUNBOOK.md`: a new key "
+           "cannot decrypt the passwords later. Then run this before the first start:\n\n"
+           "```sh\n%1\n```\n"_s.arg(cipherToolCommand(profile, shellHome(node))) +
            vaultHint(profile, plan);
 }
 

@@ -111,7 +111,7 @@ QString prerequisites(const ProductProfile &profile, const ClusterPlan &plan)
            "- The host names in the bundle's `das-setup/hosts`, in DNS or `/etc/hosts`.\n"
            "%3- %4 in `%2`. The bundle contains it if the plan contains the jar.\n"
            "- Open ports, as in `ports.csv`.\n"
-           "- The same new keystores and administrator password on all nodes: section 7.\n\n"
+           "- The same new keystores and administrator password on all nodes: section 4.\n\n"
            "To find out what is missing, run `das-setup/check.sh` from each bundle on its "
            "node.\n\n"
            "Other servers:\n\n"_s.arg(
@@ -217,8 +217,7 @@ QString databases(const ProductProfile &profile, const ClusterPlan &plan,
            setupOption(profile, plan) + sections(plan, steps, {RunbookTopic::EventStore});
 }
 
-QString configuration(const ProductProfile &profile, const ClusterPlan &plan,
-                      const QList<RunbookStep> &steps)
+QString configuration(const ClusterPlan &plan, const QList<RunbookStep> &steps)
 {
     return u"\n"
            "## 3. Configure every node\n\n"
@@ -226,10 +225,7 @@ QString configuration(const ProductProfile &profile, const ClusterPlan &plan,
            "zip. `apply.sh` rejects files that somebody edited. You can run it again at any "
            "time.\n\n"
            "For a whole pack (`bundle --full`), follow its `das-setup/README.md` instead.\n"_s +
-           sections(plan, steps,
-                    {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link,
-                     RunbookTopic::Passwords}) +
-           vaultHint(profile, plan);
+           sections(plan, steps, {RunbookTopic::Files, RunbookTopic::Names, RunbookTopic::Link});
 }
 
 QString start(const ProductProfile &profile, const ClusterPlan &plan,
@@ -237,7 +233,7 @@ QString start(const ProductProfile &profile, const ClusterPlan &plan,
 {
     QString text =
         u"\n"
-        "## 4. Start\n\n"
+        "## 5. Start\n\n"
         "Start each server as the owner of its installation folder. Root runs `service.sh`, so use "
         "a copy of it that the server's user cannot have changed.\n\n"
         "Start the nodes of one step together, in this order. Do not wait until the first "
@@ -271,7 +267,7 @@ QString logOptions(const ClusterPlan &plan)
 QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString text =
-        u"\n## 5. Check the logs\n\n"
+        u"\n## 6. Check the logs\n\n"
         "`das-setup verify` does this for you. For logs that you copied from other hosts:\n\n"
         "```sh\ndas-setup verify PLAN%1\n```\n\n"
         "To check them yourself, open `%2` on each node. Start at its last "
@@ -307,7 +303,7 @@ QString goodLog(const ProductProfile &profile, const ClusterPlan &plan)
 
 QString undoSection(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QString text = u"\n## 6. Undo\n\n"
+    QString text = u"\n## 7. Undo\n\n"
                    "`rollback.sh` restores the files as they were before the last deployment. If "
                    "files were edited since, it needs `--force` as first argument and keeps a copy "
                    "of them. Databases are never deleted.\n\n"
@@ -318,7 +314,8 @@ QString undoSection(const ProductProfile &profile, const ClusterPlan &plan)
     return text;
 }
 
-/// The names and addresses that a certificate for all nodes has to have.
+/// Returns keytool's option value with the names and addresses of a certificate for all nodes.
+/// A server also calls itself as localhost (facts: vault, certificate names).
 QString namesOfNodes(const ClusterPlan &plan)
 {
     QStringList names;
@@ -326,39 +323,85 @@ QString namesOfNodes(const ClusterPlan &plan)
         names += {u"dns:"_s + node.hostName, u"dns:"_s + node.managementHostName,
                   (isIpv4(node.ip) ? u"ip:"_s : u"dns:"_s) + node.ip};
     }
+    names.append(u"dns:localhost"_s);
     names.removeAll(u"dns:"_s);
     names.removeDuplicates();
     return shellQuoted(u"san="_s + names.join(u','));
 }
 
-QString whatMustNotStay(const ProductProfile &profile, const ClusterPlan &plan)
+/// Returns the folder of the keystores, relative to the installation folder.
+QString keystoreFolder(const ProductProfile &profile)
 {
     const QString folder = profile.analyticsFolder();
-    return u"\n## 7. Replace password and keys\n\n"
-           "Every pack has the same administrator password and the same keys. Replace them before "
-           "the first start.\n\n"
-           "- Password: change `AdminUser` in `%1/user-mgt.xml`, the same on every node. After "
-           "the first start, change it in the management console instead.\n"
-           "- Keys: run these commands once, in `%2repository/resources/security` of one node. "
-           "Then copy both `.jks` files to that folder on every node. Import the certificate into "
-           "the `client-truststore.jks` of all clients that send events.\n\n"
-           "```sh\n"
-           "keytool -delete -alias wso2carbon -keystore wso2carbon.jks -storepass wso2carbon\n"
-           "keytool -genkeypair -alias wso2carbon -keyalg RSA -keysize 2048 -validity 825 \\\n"
-           "  -dname CN=%3 -ext %4 \\\n"
-           "  -keystore wso2carbon.jks -storepass wso2carbon -keypass wso2carbon\n"
-           "keytool -exportcert -alias wso2carbon -file wso2carbon.cer \\\n"
-           "  -keystore wso2carbon.jks -storepass wso2carbon\n"
-           "keytool -delete -alias wso2carbon -keystore client-truststore.jks -storepass "
-           "wso2carbon\n"
+    return (folder.isEmpty() ? QString() : folder + u'/') + u"repository/resources/security"_s;
+}
+
+/// Returns the commands that replace the server's certificate in the truststore. `options` is
+/// appended to each command.
+QString trustCommands(const QString &options)
+{
+    return u"keytool -exportcert -alias wso2carbon -file wso2carbon.cer \\\n"
+           "  -keystore wso2carbon.jks%1\n"
+           "keytool -delete -alias wso2carbon -keystore client-truststore.jks%1\n"
            "keytool -importcert -noprompt -alias wso2carbon -file wso2carbon.cer \\\n"
-           "  -keystore client-truststore.jks -storepass wso2carbon\n"
-           "```\n\n"
-           "- Keystore password: replace `wso2carbon` with `keytool -keypasswd -alias wso2carbon "
-           "-keystore wso2carbon.jks`, then with `keytool -storepasswd -keystore` for both files. "
-           "Enter the new one in the files that `grep -rlE '(wso2carbon|client-truststore)[.]jks' "
-           "%1` lists.\n"_s.arg(profile.configuration, folder.isEmpty() ? QString() : folder + u'/',
-                                shellQuoted(plan.cluster.domain), namesOfNodes(plan));
+           "  -keystore client-truststore.jks%1\n"_s.arg(options);
+}
+
+/// Returns the section that replaces the pack's password and keys. It ends with Secure Vault,
+/// which must encrypt with the new key (facts: vault, new key).
+QString replaceDefaults(const ProductProfile &profile, const ClusterPlan &plan,
+                        const QList<RunbookStep> &steps)
+{
+    QString text =
+        u"\n## 4. Replace password and keys\n\n"
+        "Every pack has the same administrator password and the same keys. Replace them before "
+        "the first start.\n\n"
+        "- Password: change `AdminUser` in `%1/user-mgt.xml`, the same on every node. After "
+        "the first start, change it in the management console instead.\n"
+        "- Keys: run these commands once, in `%2` of one node. "
+        "Then copy both `.jks` files to that folder on every node. Import the certificate into "
+        "the `client-truststore.jks` of all clients that send events.\n\n"
+        "```sh\n"
+        "keytool -delete -alias wso2carbon -keystore wso2carbon.jks -storepass wso2carbon\n"
+        "keytool -genkeypair -alias wso2carbon -keyalg RSA -keysize 2048 -validity 825 \\\n"
+        "  -dname CN=%3 -ext %4 \\\n"
+        "  -keystore wso2carbon.jks -storepass wso2carbon -keypass wso2carbon\n"
+        "%5```\n\n"
+        "- Keystore password: replace `wso2carbon` with `keytool -keypasswd -alias wso2carbon "
+        "-keystore wso2carbon.jks`, then with `keytool -storepasswd -keystore` for both files. "
+        "On every node, enter the new password for the keystore, the key and the truststore in "
+        "the files that this command lists in the installation folder:\n\n"
+        "```sh\ngrep -rlE '(wso2carbon|client-truststore)[.]jks|\\[wso2carbon]' %1\n```\n"_s.arg(
+            profile.configuration, keystoreFolder(profile), shellQuoted(plan.cluster.domain),
+            namesOfNodes(plan), trustCommands(u" -storepass wso2carbon"_s));
+    if (plan.cluster.secureVault)
+        text +=
+            u"\nSecure Vault takes all passwords from `%1/security/cipher-text.properties`, "
+            "so enter the new administrator password there too. Finish these steps before you "
+            "encrypt: a new key cannot decrypt the passwords. If they are encrypted already, enter "
+            "them there as plain text in square brackets, and encrypt them again.\n"_s.arg(
+                profile.configuration);
+    return text + sections(plan, steps, {RunbookTopic::Passwords}) + vaultHint(profile, plan);
+}
+
+/// Returns the section that renews the certificate without changing the key (facts: vault, new
+/// key).
+QString renewCertificate(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    return u"\n## 8. Renew the certificate\n\n"
+           "The certificate of section 4 expires after 825 days. Renew it with the same key, "
+           "because Secure Vault cannot decrypt its passwords with a new one. If the server still "
+           "has the key of the product pack, follow section 4 instead. If an authority issued the "
+           "certificate, request a new one for the same key with `keytool -certreq`.\n\n"
+           "Run these commands one by one, in `%1` of one node. Each asks for the keystore "
+           "password.\n\n"
+           "```sh\n"
+           "keytool -selfcert -alias wso2carbon -validity 825 -ext %2 \\\n"
+           "  -keystore wso2carbon.jks\n"
+           "%3```\n\n"
+           "Import the new certificate into the `client-truststore.jks` of all clients that send "
+           "events. Then copy both `.jks` files to every node, and restart the servers one after "
+           "another.\n"_s.arg(keystoreFolder(profile), namesOfNodes(plan), trustCommands({}));
 }
 
 } // namespace
@@ -369,9 +412,9 @@ QString runbook(const ProductProfile &profile, const ClusterPlan &plan,
     const EnglishTexts english;
     const QList<RunbookStep> steps = runbookSteps(profile, plan, changes);
     return nodesTable(profile, plan) + prerequisites(profile, plan) +
-           databases(profile, plan, steps) + configuration(profile, plan, steps) +
-           start(profile, plan, steps) + goodLog(profile, plan) + undoSection(profile, plan) +
-           whatMustNotStay(profile, plan);
+           databases(profile, plan, steps) + configuration(plan, steps) +
+           replaceDefaults(profile, plan, steps) + start(profile, plan, steps) +
+           goodLog(profile, plan) + undoSection(profile, plan) + renewCertificate(profile, plan);
 }
 
 QString clientNotes(const ProductProfile &profile, const ClusterPlan &plan)

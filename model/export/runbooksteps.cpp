@@ -121,7 +121,8 @@ RunbookStep encryptPasswords(const ProductProfile &profile, const ClusterPlan &p
 {
     return {
         RunbookTopic::Passwords, Text::tr("Encrypt the passwords"),
-        Text::tr("It asks for the keystore password."),
+        Text::tr("First replace the default key, as described in section 4 of the runbook. The "
+                 "command asks for the keystore password."),
         onEach(plan.cluster.secureVault ? plan.nodes : QList<NodePlan>(),
                [&](const NodePlan &node) { return cipherToolCommand(profile, shellHome(node)); })};
 }
@@ -177,7 +178,7 @@ QString groupNote(const ClusterPlan &plan, const QList<NodePlan> &group, bool is
         notes.append(Text::tr("Start these nodes together."));
     if (plan.cluster.secureVault)
         notes.append(
-            Text::tr("Each start needs the file password-tmp. See section 4 of the runbook."));
+            Text::tr("Each start needs the file password-tmp. See section 5 of the runbook."));
     return notes.join(u' ');
 }
 

@@ -70,13 +70,16 @@ void keystorePassword(const RuleInput &input, Issues &issues)
 void certificate(const RuleInput &input, Issues &issues)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
+    // A new key would lock Secure Vault (facts: vault, new key).
+    const QString renewal = Text::tr(
+        "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
     const auto isOver = [&now](const PackSurvey &home) {
         return home.certificate && home.certificate->end <= now;
     };
     addForHomes(
         input, issues, isOver, Text::tr("The certificate of the server has expired: %1"),
         Text::tr("Browsers show a warning. Clients that trust only its issuer cannot send events."),
-        ownKey());
+        renewal);
     addForHomes(
         input, issues,
         [&](const PackSurvey &home) {
@@ -87,7 +90,7 @@ void certificate(const RuleInput &input, Issues &issues)
             .arg(QString::number(kSoonDays), u"%1"_s),
         Text::tr("Then browsers show a warning, and clients that trust only its issuer cannot send "
                  "events."),
-        ownKey());
+        renewal);
 }
 
 constexpr Rule kStockRules[] = {

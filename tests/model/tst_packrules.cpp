@@ -95,6 +95,7 @@ private slots:
     void whatIsNoPackSaysWhy();
     void aIssueForEachTrace_data();
     void aIssueForEachTrace();
+    void expired_certificate_is_renewed_with_the_same_key();
     void everyPackRuleHasARow();
     void packsThatHaveTheJarsTakeTheHintsAway();
 
@@ -511,6 +512,18 @@ void TestPackRules::aIssueForEachTrace()
         issue.fix.apply(changed);
         QVERIFY(!linesOf(issuesOf(changed, packs)).contains(lines.first()));
     }
+}
+
+/// Secure Vault could not decrypt its passwords with a new key.
+void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
+{
+    PackSurveys packs{goodSurvey(), {}};
+    packs.homes.insert(plan().nodes[0].home, goodSurvey())->certificate = {
+        QDateTime::currentDateTimeUtc().addDays(-1), false};
+    const QList<Issue> issues = issuesOf(plan(), packs);
+    const auto issue = std::ranges::find(issues, u"pack.certificate"_s, &Issue::id);
+    QVERIFY(issue != issues.end());
+    QVERIFY2(issue->fix.label.contains("with the same key"_L1), qPrintable(issue->fix.label));
 }
 
 void TestPackRules::everyPackRuleHasARow()

@@ -1,6 +1,6 @@
-f689144d0c27959eb4bae176fa951e38d540bb0bb579aa7c1f9795a45abd871a  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
-f689144d0c27959eb4bae176fa951e38d540bb0bb579aa7c1f9795a45abd871a  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-774c08fbd33ec464d3282afb2aafc7ac72d1b79e02189e6d6a403f6176d89946  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-289d396c300ec47cb5819ab82bd37d59235c54198db5128107039ab63fd3e911  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
-774c08fbd33ec464d3282afb2aafc7ac72d1b79e02189e6d6a403f6176d89946  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
-6bc5bb47cb77b8058a58295f7579ab62b188113d9ccff01f7e308c06fd0d3fff  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+1f6bc3e2b4aedd25c3961c5a5e3e1cae27bca7e02c8ed7b5423566fcb0e93e16  sample/fully-distributed/rollout/bundles/analyzer1.service.sh
+1f6bc3e2b4aedd25c3961c5a5e3e1cae27bca7e02c8ed7b5423566fcb0e93e16  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+2a0a2f1ee00823e4691c2613a4abc84025eb71ff60ea68709534a69964a73cef  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+d7e8dadbbe0d41e8325feb314c4ea52569fea9e9fab00dc7addafc51c075c9c0  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer1.service.sh
+2a0a2f1ee00823e4691c2613a4abc84025eb71ff60ea68709534a69964a73cef  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer1.service.sh
+55a48bce96966ed777dfbb8e8f3f049a683c68e61585ce604e3af4c4ebe377aa  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer1.service.sh

@@ -1,6 +1,6 @@
-89d9f3e5e46dde72fdb387fe94ea0420426ddbe8660925412836539920edd94b  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
-89d9f3e5e46dde72fdb387fe94ea0420426ddbe8660925412836539920edd94b  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-65ab38a7170658764a17b67cbd1c3c778806f2f0920ad72ff2cbd4a62b8d6a64  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-24ae14cd905cbf8039137605a3aee0466e77b50315d153a1159096c30fb93a21  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
-65ab38a7170658764a17b67cbd1c3c778806f2f0920ad72ff2cbd4a62b8d6a64  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
-3282495e03cd0f9f25130bf6b74a5a4ba5ee5d8cabb029a51f9167972f464ebc  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+b82f35eb4c995fa14a29bbfb3061a18e929d4ae49f84c25d5ea0cfe2a64c33cf  sample/fully-distributed/rollout/bundles/analyzer2.service.sh
+b82f35eb4c995fa14a29bbfb3061a18e929d4ae49f84c25d5ea0cfe2a64c33cf  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+9fad8584a25d6abce25c951145c51ddda37e83332bc977bb3898538541f8312e  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+979a2a29957c4b57f6b2d2e7d55d0b3642ce86f2c0b6943118eb7c092e393b14  wso2das-3.0.1/fully-distributed/rollout/bundles/analyzer2.service.sh
+9fad8584a25d6abce25c951145c51ddda37e83332bc977bb3898538541f8312e  wso2das-3.1.0/fully-distributed/rollout/bundles/analyzer2.service.sh
+2495835b42b8bf28c3eeaf29d6324b3e53f1b52fd884691866c406c037d94832  wso2das-3.2.0/fully-distributed/rollout/bundles/analyzer2.service.sh

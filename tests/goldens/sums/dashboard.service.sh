@@ -1,6 +1,6 @@
-944b121f71ad93b93c49111462a98c8f8db273e9e8eb821c3435a33a3f129433  sample/fully-distributed/rollout/bundles/dashboard.service.sh
-78ab8cce46197dadc488a58257e9f32164dff8d695948522dda40020e30a6e52  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
-3623430674226bf2fd0b49a3dbedccf802da6588b747e906a50db61db29f371c  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-52cbb9435f273ca475abe90139582b71caca9059316f0949bbd687ec5bcdaae2  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
-3623430674226bf2fd0b49a3dbedccf802da6588b747e906a50db61db29f371c  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
-7a901569cc56e59b1c37eaad86400f5127c9d58a140189997710ea3dafaaebfd  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh
+959299f4e42c7d09d871f75f61e886a172395b668efba4801030a007794f52c8  sample/fully-distributed/rollout/bundles/dashboard.service.sh
+f0f2d754afae098f9d2c22bfc3144d6e0693bad82ca0da2ef81cbd6fe5695861  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/dashboard.service.sh
+0656805db18c9919ae889a552fc76506a2ae13bc2c5550a6ea8c44ddaf5d6f96  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+382cdf1e2c41be9acf318e2fada7981793a57a676eae8459b598a9e0a934079c  wso2das-3.0.1/fully-distributed/rollout/bundles/dashboard.service.sh
+0656805db18c9919ae889a552fc76506a2ae13bc2c5550a6ea8c44ddaf5d6f96  wso2das-3.1.0/fully-distributed/rollout/bundles/dashboard.service.sh
+58f4fb136d3e28d5878f9950e2f49435a07eae6b545edb9dc7d13d322d8fe8ac  wso2das-3.2.0/fully-distributed/rollout/bundles/dashboard.service.sh

@@ -1,6 +1,6 @@
-3ee8b338a6930995e743e79be187d98e2f046de6dbeba231ad5591a6422ed884  sample/fully-distributed/rollout/bundles/indexer1.service.sh
-3ee8b338a6930995e743e79be187d98e2f046de6dbeba231ad5591a6422ed884  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
-67b4123f330a0d63464810b84faa0ea2f95722ab3276e66e181b353f44a099a1  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-c9be3e4a8863a6acc4f630becd31ce366d21b12dd868ba26ffc5ded02307c94f  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
-67b4123f330a0d63464810b84faa0ea2f95722ab3276e66e181b353f44a099a1  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
-9ccc79027037dd150ae2a821258d8523e2c3879caf78b3d6e4089f7d761bf403  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh
+2d28d78b9249cbea9149828ebd64a8c2d5617c79177e33cb87a5678ee355b2a3  sample/fully-distributed/rollout/bundles/indexer1.service.sh
+2d28d78b9249cbea9149828ebd64a8c2d5617c79177e33cb87a5678ee355b2a3  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer1.service.sh
+1d3878211fb98558064988fe1526cce153a4597a421fc326140067447d9f2dd1  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
+94cab93531632cd2409230aa3b73b7a4103f980020a5b38179ebf33720bb6ca6  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer1.service.sh
+1d3878211fb98558064988fe1526cce153a4597a421fc326140067447d9f2dd1  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer1.service.sh
+28bde6388c371af371c95ae1d3c07defcf3f9526509c3b8f088f70c79ca84190  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer1.service.sh

@@ -1,6 +1,6 @@
-910d0d491a951f6c3da7dd14a28b39d2257db7bf2f8247e89c4956a539e5edde  sample/fully-distributed/rollout/bundles/indexer2.service.sh
-910d0d491a951f6c3da7dd14a28b39d2257db7bf2f8247e89c4956a539e5edde  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
-a3282ffcb96b410ffe4570582ff774ed1c756695dfd7d8251237568e364eab23  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-35669e2ddc958a1e79e1a1fdf21b65cb80f149ff77614241925e4013873c756b  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
-a3282ffcb96b410ffe4570582ff774ed1c756695dfd7d8251237568e364eab23  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
-5419bd0455949fc26f79393d7e8b3f4679e2723583250d13d60ff172920e956b  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh
+32a3fb64ed553d42e780602f478004b76f56f998a3be9bf5b1d96b60c21e1c47  sample/fully-distributed/rollout/bundles/indexer2.service.sh
+32a3fb64ed553d42e780602f478004b76f56f998a3be9bf5b1d96b60c21e1c47  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/indexer2.service.sh
+bb5d881b05e8b657477c37ac508c52f89c6f3d6456be6b68822ddf7288f931f4  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+9d36dd9cf7f7c5b98650686ad9156ce81a0dbb572caf7c6832b24dc798325e42  wso2das-3.0.1/fully-distributed/rollout/bundles/indexer2.service.sh
+bb5d881b05e8b657477c37ac508c52f89c6f3d6456be6b68822ddf7288f931f4  wso2das-3.1.0/fully-distributed/rollout/bundles/indexer2.service.sh
+59c4389d8dbfa409f12ac1a06802938d7ce3fcfaef3ddd734f707b39f9e5abd7  wso2das-3.2.0/fully-distributed/rollout/bundles/indexer2.service.sh

@@ -1,6 +1,6 @@
-d9d65fcec77cb5e9f6044f0fa2f9d294c9a0e190164b6d0f8e7df66070922d2f  sample/fully-distributed/rollout/bundles/receiver1.service.sh
-d9d65fcec77cb5e9f6044f0fa2f9d294c9a0e190164b6d0f8e7df66070922d2f  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
-6c18b920a589cfd176bffd2257ee5743ba803b644c569242096e79f7f471e42d  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-dee7494b0910c1b1e36a0d61b01882538d616e4a26e808a80fc4b51d5684373a  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
-6c18b920a589cfd176bffd2257ee5743ba803b644c569242096e79f7f471e42d  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
-8e8d94d073049a5bcdd2c46103e91c5f6fc18e6e8442ed350aef41e7a221fa60  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh
+65d4a363a607664d3be2dbd64d760f7e6b8caafa20e06dc11ffcf0550ff802b4  sample/fully-distributed/rollout/bundles/receiver1.service.sh
+65d4a363a607664d3be2dbd64d760f7e6b8caafa20e06dc11ffcf0550ff802b4  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver1.service.sh
+638f530d2eb3580c7d1f716c25d342cf1d23c8f21a31423adabe0a133dd9f4f7  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
+5c3bd617331d391ef7f74abd6d1439ff404f5355b415b50f2f1c54e3bc12a072  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver1.service.sh
+638f530d2eb3580c7d1f716c25d342cf1d23c8f21a31423adabe0a133dd9f4f7  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver1.service.sh
+0cdbc24a0f62f92404f072babc7ecac257b17ac1909e435a2af9c30f0ea8ecb5  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver1.service.sh

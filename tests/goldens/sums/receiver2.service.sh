@@ -1,6 +1,6 @@
-88644c6b194d1cef3987d9fe64067cd97ed41cfb2946cf6db4d5d6f0e1e5d248  sample/fully-distributed/rollout/bundles/receiver2.service.sh
-88644c6b194d1cef3987d9fe64067cd97ed41cfb2946cf6db4d5d6f0e1e5d248  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
-82673aed805f85cd33b97a483fc5cd8ab79786937e27584140aab858b1db90df  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-beede2db1785d1170c47ef4211b930b5e206e4e48a049d6d92b7cd1b9b1e8b0b  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
-82673aed805f85cd33b97a483fc5cd8ab79786937e27584140aab858b1db90df  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
-5c3cacb95881748dd641cecd4ee45348ea458a097b8e08e098b394386c808887  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh
+9677ca70aafdbebe397b56cc549e597222cf2793fbd1995482ed7ff9c83e495b  sample/fully-distributed/rollout/bundles/receiver2.service.sh
+9677ca70aafdbebe397b56cc549e597222cf2793fbd1995482ed7ff9c83e495b  stock-wso2das-3.0.0/fully-distributed/rollout/bundles/receiver2.service.sh
+d4ebc62e6c7558683031b09acf68ed81053288e1a34f00d66c74cb5189f46a05  stock-wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
+28375d686196593f6e1a7069dfd393eef4d8bf2a56bf875971be0ce0ea1e3506  wso2das-3.0.1/fully-distributed/rollout/bundles/receiver2.service.sh
+d4ebc62e6c7558683031b09acf68ed81053288e1a34f00d66c74cb5189f46a05  wso2das-3.1.0/fully-distributed/rollout/bundles/receiver2.service.sh
+a90f85936ecc9ad8387ed70f9cd6bdea2c9cd5ad820a531c46ba27e7c19fbf85  wso2das-3.2.0/fully-distributed/rollout/bundles/receiver2.service.sh

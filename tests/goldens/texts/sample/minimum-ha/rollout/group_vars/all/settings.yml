@@ -3,7 +3,8 @@
 # a connection of its own (ansible_port, ansible_user).
 
 # The account that owns the homes and runs the servers. Ansible then becomes root for the files and this account for
-# the servers. Empty: everything is done as the account that Ansible logs in as.
+# the servers. Empty: everything is done as the account that Ansible logs in as. If that is root, each server runs as
+# the owner of its installation folder.
 das_user: ""
 
 # JAVA_HOME of the servers; empty: as the account has it.
