@@ -10,8 +10,11 @@ namespace das {
 /// of its home.
 using FillSet = std::function<Result<>(BackupSet &set, qsizetype index)>;
 
-/// A text that every set of a run keeps: its name and its bytes.
-using SetText = std::pair<QString, QByteArray>;
+/// A metadata file that is stored in every backup of one deployment.
+struct SetText {
+    QString fileName;
+    QByteArray content;
+};
 
 /// One write into all of these homes, without symbolic links, or into none: fills a backup set in
 /// each, then puts what is written there in place. A failure puts all back. Refuses homes that an

@@ -15,10 +15,14 @@ namespace das {
 
 namespace {
 
-using Run = std::pair<const BackupSet *, SavedFile>;
+/// One deployment's change to a file.
+struct FileRevision {
+    const BackupSet *backup = nullptr;
+    SavedFile file;
+};
 
 /// What the first of the runs found, the last one wrote, and is there now.
-Result<WrittenFile> sidesOf(const QList<Run> &runs)
+Result<WrittenFile> sidesOf(const QList<FileRevision> &runs)
 {
     const auto &[firstSet, first] = runs.first();
     const auto &[lastSet, last] = runs.last();
@@ -30,8 +34,8 @@ Result<WrittenFile> sidesOf(const QList<Run> &runs)
     if (!hash)
         return tl::unexpected(hash.error());
     file.isThere = !hash->isEmpty();
-    file.isEdited =
-        std::ranges::none_of(runs, [&hash](const Run &run) { return run.second.after == *hash; });
+    file.isEdited = std::ranges::none_of(
+        runs, [&hash](const FileRevision &run) { return run.file.after == *hash; });
     const QString written = *hash == last.after ? now : lastSet->written(last);
     const auto read = [](const QString &path, QByteArray &bytes) -> Result<> {
         const Result<QByteArray> found = readRegularFile(path);
@@ -61,13 +65,13 @@ Result<QList<WrittenFile>> writtenFiles(const QString &home)
     const Result<QList<BackupSet>> sets = backupSets(home);
     if (!sets)
         return tl::unexpected(sets.error());
-    QMap<QString, QList<Run>> runsOfPath;
+    QMap<QString, QList<FileRevision>> runsOfPath;
     for (const BackupSet &set : *sets) {
         if (set.state != BackupState::Applied)
             continue;
         for (const SavedFile &file : set.files) {
-            QList<Run> &runs = runsOfPath[file.path];
-            if (!runs.isEmpty() && runs.last().second.after != file.before)
+            QList<FileRevision> &runs = runsOfPath[file.path];
+            if (!runs.isEmpty() && runs.last().file.after != file.before)
                 runs.clear(); // somebody edited it in between, and that has to stay
             runs.append({&set, file});
         }

@@ -63,31 +63,42 @@ struct SharedLines {
     }
 };
 
-std::pair<SharedLines, SharedLines> sharedLines(std::span<const QStringView> a,
-                                                std::span<const QStringView> b)
+/// The lines that occur in both texts, as found in each of them.
+struct SharedLinesOfBoth {
+    SharedLines before;
+    SharedLines after;
+};
+
+SharedLinesOfBoth sharedLines(std::span<const QStringView> a, std::span<const QStringView> b)
 {
     const auto hash = [](QStringView line) { return qHash(line); };
     std::unordered_map<QStringView, int, decltype(hash)> known(a.size(), hash);
     for (const QStringView line : a)
         known.try_emplace(line, int(known.size()));
     std::vector<bool> isShared(known.size());
-    std::pair<SharedLines, SharedLines> shared;
+    SharedLinesOfBoth shared;
     for (size_t j = 0; j < b.size(); ++j) {
         if (const auto found = known.find(b[j]); found != known.end()) {
-            shared.second.add(found->second, j);
+            shared.after.add(found->second, j);
             isShared[size_t(found->second)] = true;
         }
     }
     for (size_t i = 0; i < a.size(); ++i) {
         if (const int number = known.at(a[i]); isShared[size_t(number)])
-            shared.first.add(number, i);
+            shared.before.add(number, i);
     }
     return shared;
 }
 
+/// The numbers of lines that are equal at the start and at the end of two texts.
+struct EqualEnds {
+    size_t leading = 0;
+    size_t trailing = 0;
+};
+
 /// How many lines both begin with, and how many they end with. Some of the latter are left to be
 /// compared: a block behind one of its kind is to be shown from its own begin to its end.
-std::pair<size_t, size_t> equalEnds(const FileLines &before, const FileLines &after)
+EqualEnds equalEnds(const FileLines &before, const FileLines &after)
 {
     constexpr size_t kCompared = 8;
     const size_t most = std::min(before.lines.size(), after.lines.size());
@@ -100,32 +111,37 @@ std::pair<size_t, size_t> equalEnds(const FileLines &before, const FileLines &af
     return {same, last > kCompared ? last - kCompared : 0};
 }
 
-struct ComparedLine {
-    int before = 0; ///< line number in the old text, from 1; 0: it is added
-    int after = 0;  ///< line number in the new text, from 1; 0: it is removed
+/// The role of a line in a unified diff: unchanged, only in the old text, or only in the new text.
+enum class LineKind : quint8 { Context, Removed, Added };
 
-    bool isContext() const { return before > 0 && after > 0; }
+struct ComparedLine {
+    LineKind kind = LineKind::Context;
+    int before = 0; ///< line number in the old text, from 1; 0 where it has none
+    int after = 0;  ///< line number in the new text, from 1; 0 where it has none
 };
 
 /// The lines from shortly before the first difference to shortly behind the last one.
 std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines &after)
 {
-    const auto equal = equalEnds(before, after);
-    const size_t first = equal.first;
-    const size_t last = equal.second;
+    const EqualEnds equal = equalEnds(before, after);
+    const size_t first = equal.leading;
+    const size_t last = equal.trailing;
     const std::span a = std::span(before.lines).subspan(first, before.lines.size() - first - last);
     const std::span b = std::span(after.lines).subspan(first, after.lines.size() - first - last);
     std::vector<ComparedLine> lines;
-    const auto addContext = [&](size_t i, size_t j) { lines.push_back({int(i) + 1, int(j) + 1}); };
+    const auto add = [&](LineKind kind, size_t i, size_t j) {
+        lines.push_back({kind, kind == LineKind::Added ? 0 : int(i) + 1,
+                         kind == LineKind::Removed ? 0 : int(j) + 1});
+    };
     for (size_t k = first - std::min<size_t>(first, kContextLines); k < first; ++k)
-        addContext(k, k);
+        add(LineKind::Context, k, k);
     size_t i = 0;
     size_t j = 0;
     const auto addChanges = [&](size_t endOfA, size_t endOfB) {
         for (; i < endOfA; ++i)
-            lines.push_back({int(first + i) + 1, 0});
+            add(LineKind::Removed, first + i, 0);
         for (; j < endOfB; ++j)
-            lines.push_back({0, int(first + j) + 1});
+            add(LineKind::Added, 0, first + j);
     };
     if (a.size() + b.size() <= kMaxComparedLines) {
         const auto [inA, inB] = sharedLines(a, b);
@@ -141,13 +157,13 @@ std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines
                 ++placeInB;
             } else {
                 addChanges(inA.places[placeInA++], inB.places[placeInB++]);
-                addContext(first + i++, first + j++);
+                add(LineKind::Context, first + i++, first + j++);
             }
         }
     }
     addChanges(a.size(), b.size());
     for (size_t k = 0; k < std::min<size_t>(last, kContextLines); ++k)
-        addContext(before.lines.size() - last + k, after.lines.size() - last + k);
+        add(LineKind::Context, before.lines.size() - last + k, after.lines.size() - last + k);
     return lines;
 }
 
@@ -158,7 +174,7 @@ std::vector<std::span<const ComparedLine>> hunksOf(std::span<const ComparedLine>
     size_t begin = 0;
     size_t end = 0; // of the last hunk
     for (size_t i = 0; i < lines.size(); ++i) {
-        if (lines[i].isContext())
+        if (lines[i].kind == LineKind::Context)
             continue;
         const size_t first = i - std::min<size_t>(i, kContextLines);
         if (hunks.empty() || first > end) {
@@ -223,9 +239,9 @@ void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines
     text.reserve(text.size() + old.size() + now.size() + std::ssize(hunk));
     for (const ComparedLine &line : hunk) {
         const QStringView removed = line.before > 0 ? old.next() : QStringView();
-        diff.added += line.before == 0 ? 1 : 0;
-        diff.removed += line.after == 0 ? 1 : 0;
-        text += line.isContext() ? u' ' : line.before == 0 ? u'+' : u'-';
+        diff.added += line.kind == LineKind::Added ? 1 : 0;
+        diff.removed += line.kind == LineKind::Removed ? 1 : 0;
+        text += line.kind == LineKind::Context ? u' ' : line.kind == LineKind::Added ? u'+' : u'-';
         text += line.after > 0 ? now.next() : removed; // context as it will be
         text += u'\n';
         if (before.endsOpen(line.before) || after.endsOpen(line.after))

@@ -74,14 +74,20 @@ QString hostNameFor(const QString &id)
     return isHost ? name : u"node_"_s + name;
 }
 
+/// A node and its host name in the Ansible inventory.
+struct InventoryHost {
+    NodePlan node;
+    QString name;
+};
+
 /// The nodes and their hosts in the order in which they start; those without a role come last.
-QList<std::pair<NodePlan, QString>> hostsInOrder(const ClusterPlan &plan)
+QList<InventoryHost> hostsInOrder(const ClusterPlan &plan)
 {
     const QStringList hosts = ansibleHosts(plan);
     QHash<QString, QString> hostOf;
     for (qsizetype i = 0; i < hosts.size(); ++i)
         hostOf.insert(plan.nodes[i].id, hosts[i]);
-    QList<std::pair<NodePlan, QString>> ordered;
+    QList<InventoryHost> ordered;
     for (const QList<NodePlan> &group : startOrder(plan)) {
         for (const NodePlan &node : group)
             ordered.append({node, hostOf.take(node.id)});
@@ -180,7 +186,7 @@ QStringList ansibleHosts(const ClusterPlan &plan)
 
 QByteArray ansibleInventory(const ClusterPlan &plan)
 {
-    const QList<std::pair<NodePlan, QString>> nodes = hostsInOrder(plan);
+    const QList<InventoryHost> nodes = hostsInOrder(plan);
     YAML::Emitter yaml;
     yaml << YAML::BeginMap << YAML::Key << "all" << YAML::Value << YAML::BeginMap << YAML::Key
          << "children" << YAML::Value << YAML::BeginMap;
@@ -193,7 +199,7 @@ QByteArray ansibleInventory(const ClusterPlan &plan)
     }
     yaml << YAML::EndMap << YAML::EndMap;
     addGroup(yaml, u"das_first"_s,
-             nodes.isEmpty() ? QStringList() : QStringList{nodes.first().second});
+             nodes.isEmpty() ? QStringList() : QStringList{nodes.first().name});
     for (const Role role : allRoles()) {
         QStringList hosts;
         for (const auto &[node, host] : nodes) {

@@ -85,8 +85,8 @@ public:
         for (const QString &name : m_placed)
             QFile::remove(m_folder + u'/' + name);
         while (!m_saved.isEmpty()) {
-            const auto [saved, target] = m_saved.takeLast();
-            QFile::rename(saved, target);
+            const MovedFile moved = m_saved.takeLast();
+            QFile::rename(moved.currentPath, moved.originalPath);
         }
     }
     Q_DISABLE_COPY_MOVE(Placement)
@@ -118,11 +118,17 @@ public:
     void keep() { m_kept = true; }
 
 private:
+    /// A file that was moved out of the way, and is moved back unless keep() is called.
+    struct MovedFile {
+        QString currentPath;
+        QString originalPath;
+    };
+
     QString m_staged;
     QString m_replaced;
     QString m_folder;
     QStringList m_placed;
-    QList<std::pair<QString, QString>> m_saved; ///< where it is, and where it was
+    QList<MovedFile> m_saved;
     bool m_kept = false;
 };
 

@@ -7,6 +7,12 @@
 
 namespace das {
 
+/// An XML element that occurs twice in a configuration file. The product uses only one of them.
+struct RepeatedElement {
+    HomeValue ignored;   ///< The name and position of the occurrence that the product ignores.
+    qint64 usedLine = 0; ///< The line of the occurrence that the product uses.
+};
+
 /// What is kept of a home when its files are closed again.
 struct HomeReading : Home {
     qsizetype index = 0; ///< of its node in the plan
@@ -16,8 +22,7 @@ struct HomeReading : Home {
     const Snapshot *snapshot = nullptr;
     QHash<QString, HomeValue> values = {}; ///< at the places of the profile, by their ids
     QList<HomeValue> glued = {};           ///< keys of Spark's settings without a blank behind them
-    /// Elements that stand twice: the one that the product ignores, and the line that it uses.
-    QList<std::pair<HomeValue, qint64>> repeated = {};
+    QList<RepeatedElement> repeated = {};
     std::optional<Roles> toldRoles = {}; ///< by the last deployed plan, the server or its launcher
     Roles roles = {};
     bool rolesAreKnown = true; ///< else `roles` is what nothing speaks against

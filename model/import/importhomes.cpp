@@ -23,9 +23,15 @@ tl::unexpected<UnsupportedHome> refuse(const Error &error, const QStringList &ca
     return tl::unexpected(UnsupportedHome{error, true, candidates});
 }
 
+/// The plan that is stored in a backup. The JSON text is kept so that it is parsed only once.
+struct DeployedPlan {
+    QByteArray json;
+    ClusterPlan plan;
+};
+
 /// Takes the roles of this node from the plan of the newest deployment to its folder here. All
 /// homes of that deployment keep the same plan: `last` is the one that was read before.
-void takeDeployedRoles(HomeReading &home, std::pair<QByteArray, ClusterPlan> &last)
+void takeDeployedRoles(HomeReading &home, DeployedPlan &last)
 {
     QList<BackupSet> sets = backupSets(home.survey.path).value_or(QList<BackupSet>());
     sets.removeIf([](const BackupSet &set) { return set.state != BackupState::Applied; });
@@ -33,10 +39,10 @@ void takeDeployedRoles(HomeReading &home, std::pair<QByteArray, ClusterPlan> &la
         return;
     const QByteArray json =
         readRegularFile(sets.last().folder() + u'/' + kSetPlan).value_or(QByteArray());
-    if (json != last.first)
+    if (json != last.json)
         last = {json, planFromJson(json, {}).value_or(ClusterPlan())};
-    const auto node = std::ranges::find(last.second.nodes, home.endpoint, &NodePlan::endpoint);
-    if (node != last.second.nodes.end())
+    const auto node = std::ranges::find(last.plan.nodes, home.endpoint, &NodePlan::endpoint);
+    if (node != last.plan.nodes.end())
         home.toldRoles = node->roles;
 }
 
@@ -170,7 +176,7 @@ Result<ImportedCluster> importHomes(const OpenedHomes &opened)
 {
     ImportNotes notes{{}, *opened.profile};
     notes.plan.product = opened.profile->id;
-    std::pair<QByteArray, ClusterPlan> deployed;
+    DeployedPlan deployed;
     QSet<QString> texts; // most are the same in each home, and are kept once
     for (const OpenedHome &each : opened.homes) {
         Result<HomeReading> home = readingOf(each, notes.profile);

@@ -43,11 +43,22 @@ QString manifestValue(const QByteArray &manifest, const char *key)
     return {};
 }
 
-/// How well it serves: 5.1 runs on the Java 7 of the oldest products, and opens every server.
-auto rankOf(const JarSurvey &jar)
+/// The sort key for jars that were found. The members are compared in order; lower is preferred.
+struct JarRank {
+    JarKind kind;
+    /// Connector/J 5.1 is preferred: it runs on Java 7, which the oldest products need, and it
+    /// connects to every MySQL server.
+    bool isNewConnectorJ = false;
+    bool isPlainJar = false; ///< The jar is not an OSGi bundle.
+
+    auto operator<=>(const JarRank &) const = default;
+};
+
+JarRank rankOf(const JarSurvey &jar)
 {
-    const bool isSecond = jar.kind == JarKind::ConnectorJ && !jar.isOldConnectorJ();
-    return std::tuple(jar.kind, isSecond, !jar.isBundle);
+    return {.kind = jar.kind,
+            .isNewConnectorJ = jar.kind == JarKind::ConnectorJ && !jar.isOldConnectorJ(),
+            .isPlainJar = !jar.isBundle};
 }
 
 /// The paths of all that look like one of our kinds.
@@ -186,7 +197,8 @@ JarSurveys surveyJars(const JarPlaces &places)
             surveys.around.append(jar);
     }
     std::ranges::stable_sort(surveys.around, [](const JarSurvey &one, const JarSurvey &other) {
-        return std::tuple(rankOf(one), other.version) < std::tuple(rankOf(other), one.version);
+        return rankOf(one) == rankOf(other) ? other.version < one.version
+                                            : rankOf(one) < rankOf(other);
     });
     return surveys;
 }

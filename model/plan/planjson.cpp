@@ -21,14 +21,24 @@ QString below(const QString &path, const QString &key)
     return path.isEmpty() ? key : path + u'/' + key;
 }
 
-/// The first error of a plan; from then on every read gives an empty value.
-using FirstError = std::optional<Error>;
+/// Collects the result of reading one plan file. Only the first error is kept, so the functions
+/// that read a part of the plan can continue with empty values and need not return errors.
+class PlanReader {
+public:
+    explicit PlanReader(QString file) : m_file(std::move(file)) {}
 
-void refuseAt(FirstError &error, const QString &path, int line, const QString &reason)
-{
-    if (!error)
-        error = Error{path.isEmpty() ? reason : path + u": "_s + reason, {}, line};
-}
+    /// Records an error at the key `path`, such as "nodes/0/ip", unless there is an error already.
+    void refuse(const QString &path, int line, const QString &reason)
+    {
+        if (!m_error)
+            m_error = Error{path.isEmpty() ? reason : path + u": "_s + reason, m_file, line};
+    }
+    const std::optional<Error> &error() const { return m_error; }
+
+private:
+    QString m_file;
+    std::optional<Error> m_error;
+};
 
 /// Rules compare each node with each; this many take seconds.
 constexpr std::size_t kMaxNodes = 5000;
@@ -36,14 +46,14 @@ constexpr std::size_t kMaxNodes = 5000;
 /// Reads the members of one object of the plan; what no field asks for is unknown.
 class ObjectReader {
 public:
-    ObjectReader(FirstError &error, const JsonNode &node, QString path)
-        : m_error(error),
+    ObjectReader(PlanReader &reader, const JsonNode &node, QString path)
+        : m_reader(reader),
           m_path(std::move(path)),
           m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
           m_line(node.line)
     {
         if (m_object == nullptr)
-            refuseAt(m_error, m_path, m_line, Text::tr("must be a JSON object: {...}"));
+            m_reader.refuse(m_path, m_line, Text::tr("must be a JSON object: {...}"));
     }
 
     /// The value of a key, of the type of `like`, and one of `words` if there are any. Invalid if
@@ -93,7 +103,7 @@ public:
         const JsonNode *node = find(key, Presence::Optional);
         if (node == nullptr)
             return;
-        ObjectReader in(m_error, *node, below(m_path, key));
+        ObjectReader in(m_reader, *node, below(m_path, key));
         for (const JsonMember &entry : node->members)
             entries.append({entry.key, in.textOf(entry.key, entry.value)});
     }
@@ -112,7 +122,7 @@ public:
         const JsonNode *node = find(key, Presence::Required);
         if (node == nullptr)
             return;
-        const ObjectReader in(m_error, *node, path(key));
+        const ObjectReader in(m_reader, *node, path(key));
         if (node->members.empty())
             refuse(key, *node, Text::tr("must contain at least one"));
         else
@@ -122,7 +132,7 @@ public:
             if (!plain.match(entry.key).hasMatch())
                 refuse(key, *node,
                        Text::tr("use only letters, digits, - and _, not \"%1\"").arg(entry.key));
-            ObjectReader of(m_error, entry.value, below(path(key), entry.key));
+            ObjectReader of(m_reader, entry.value, below(path(key), entry.key));
             Part &part = parts.emplaceBack();
             part.name = entry.key;
             visitPart(of, part);
@@ -137,7 +147,7 @@ public:
             refuse(key, nodes[kMaxNodes],
                    Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
         for (const JsonNode &node : nodes) {
-            ObjectReader in(m_error, node, below(path(key), QString::number(parts.size())));
+            ObjectReader in(m_reader, node, below(path(key), QString::number(parts.size())));
             visitPart(in, parts.emplaceBack());
             parts.last().unknown = in.unknown();
         }
@@ -155,7 +165,7 @@ public:
 
     void refuse(const QString &key, const JsonNode &node, const QString &reason)
     {
-        refuseAt(m_error, path(key), node.line, reason);
+        m_reader.refuse(path(key), node.line, reason);
     }
 
 private:
@@ -174,7 +184,7 @@ private:
             return nullptr;
         const JsonMember *entry = m_object->member(key);
         if (entry == nullptr && presence == Presence::Required)
-            refuseAt(m_error, path(key), m_line, Text::tr("is missing"));
+            m_reader.refuse(path(key), m_line, Text::tr("is missing"));
         return entry == nullptr ? nullptr : &entry->value;
     }
     QString textOf(const QString &key, const JsonNode &node)
@@ -216,12 +226,12 @@ private:
         const JsonNode *node = find(key, presence);
         if (node == nullptr && presence != Presence::Required)
             return;
-        ObjectReader in(m_error, node == nullptr ? empty : *node, path(key));
+        ObjectReader in(m_reader, node == nullptr ? empty : *node, path(key));
         fields(in, part);
         part.unknown = in.unknown();
     }
 
-    FirstError &m_error;
+    PlanReader &m_reader;
     QString m_path;
     const JsonNode *m_object;
     int m_line;
@@ -230,24 +240,24 @@ private:
 
 /// Keys that stand twice would lose a value; keys of passwords must not be there at all. In
 /// `hosts` the keys are names that the user chose, and validate() tells of double ones.
-void checkKeys(FirstError &error, const JsonNode &node, const QString &path)
+void checkKeys(PlanReader &reader, const JsonNode &node, const QString &path)
 {
     QSet<QString> seen;
     for (const JsonMember &entry : node.members) {
         const QString at = below(path, entry.key);
         if (seen.contains(entry.key))
-            refuseAt(error, at, entry.line, Text::tr("duplicate key"));
+            reader.refuse(at, entry.line, Text::tr("duplicate key"));
         seen.insert(entry.key);
         if (entry.key.contains("password"_L1, Qt::CaseInsensitive))
-            refuseAt(
-                error, at, entry.line,
+            reader.refuse(
+                at, entry.line,
                 Text::tr(
                     "a plan cannot contain a password; use --secrets FILE or the environment"));
         if (at != "hosts"_L1)
-            checkKeys(error, entry.value, at);
+            checkKeys(reader, entry.value, at);
     }
     for (std::size_t i = 0; i < node.items.size(); ++i)
-        checkKeys(error, node.items[i], below(path, QString::number(i)));
+        checkKeys(reader, node.items[i], below(path, QString::number(i)));
 }
 
 /// The version of the file.
@@ -297,7 +307,7 @@ void readVersion1(ObjectReader &root, ClusterPlan &plan)
 }
 
 /// A database on a connection that is not there would lie on another server without a word.
-void checkConnections(FirstError &error, const JsonNode &tree, const ClusterPlan &plan)
+void checkConnections(PlanReader &reader, const JsonNode &tree, const ClusterPlan &plan)
 {
     const JsonMember *databases = tree.member(u"databases"_s);
     for (const JsonMember &purpose :
@@ -307,14 +317,14 @@ void checkConnections(FirstError &error, const JsonNode &tree, const ClusterPlan
         for (const DatabaseConnection &connection : plan.connections)
             known.append(connection.name);
         if (named != nullptr && !named->value.text.isEmpty() && !known.contains(named->value.text))
-            refuseAt(error, u"databases/%1/connection"_s.arg(purpose.key), named->value.line,
-                     Text::tr("\"%1\" is not valid; use %2")
-                         .arg(named->value.text, known.join(u", "_s)));
+            reader.refuse(u"databases/%1/connection"_s.arg(purpose.key), named->value.line,
+                          Text::tr("\"%1\" is not valid; use %2")
+                              .arg(named->value.text, known.join(u", "_s)));
     }
 }
 
 /// Texts that only one form of has a meaning to the products (facts: files, values).
-void checkForms(FirstError &error, const JsonNode &tree)
+void checkForms(PlanReader &reader, const JsonNode &tree)
 {
     struct Form {
         QLatin1StringView part;
@@ -331,9 +341,9 @@ void checkForms(FirstError &error, const JsonNode &tree)
         const JsonMember *part = tree.member(QString(form.part));
         const JsonMember *value = part == nullptr ? nullptr : part->value.member(QString(form.key));
         if (value != nullptr && !form.fits(value->value.text))
-            refuseAt(error, below(form.part, form.key), value->value.line,
-                     Text::tr("\"%1\" is not valid; use %2")
-                         .arg(value->value.text, u'"' + form.example + u'"'));
+            reader.refuse(below(form.part, form.key), value->value.line,
+                          Text::tr("\"%1\" is not valid; use %2")
+                              .arg(value->value.text, u'"' + form.example + u'"'));
     }
 }
 
@@ -344,9 +354,9 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     const Result<JsonNode> tree = parseJson(json, file);
     if (!tree)
         return tl::unexpected(tree.error());
-    FirstError error;
-    checkKeys(error, *tree, {});
-    ObjectReader root(error, *tree, {});
+    PlanReader reader(file);
+    checkKeys(reader, *tree, {});
+    ObjectReader root(reader, *tree, {});
     const int version = readFormat(root, *tree);
     ClusterPlan plan;
     root.object("eventStore"_L1, plan.eventStore); // which databases must be there depends on it
@@ -355,12 +365,12 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     else
         visitPart(root, plan);
     if (version > 1) {
-        checkConnections(error, *tree, plan);
-        checkForms(error, *tree);
+        checkConnections(reader, *tree, plan);
+        checkForms(reader, *tree);
     }
     plan.unknown = root.unknown();
-    if (error)
-        return fail(error->message, file, error->line);
+    if (reader.error())
+        return tl::unexpected(*reader.error());
     return plan;
 }
 

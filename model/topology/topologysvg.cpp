@@ -49,7 +49,11 @@ public:
     void figure(const TopologyDiagram &diagram);
 
 private:
-    using Attributes = QList<std::pair<QLatin1StringView, QString>>;
+    struct Attribute {
+        QLatin1StringView name;
+        QString value;
+    };
+    using Attributes = QList<Attribute>;
 
     void attributes(const Attributes &pairs)
     {

@@ -11,11 +11,6 @@ QString endpoint(const QString &host, int port)
     return host + u':' + QString::number(port);
 }
 
-std::pair<qsizetype, qsizetype> pairOf(qsizetype a, qsizetype b)
-{
-    return {qMin(a, b), qMax(a, b)};
-}
-
 } // namespace
 
 ClusterLinks::ClusterLinks(const ClusterPlan &plan, const QList<Result<LogFacts>> &nodes)
@@ -36,7 +31,7 @@ bool ClusterLinks::areJoined(qsizetype a, qsizetype b) const
     if (leaving(a, b) != nullptr || leaving(b, a) != nullptr)
         return false;
     return (m_clusters[a] >= 0 && m_clusters[a] == m_clusters[b]) || joining(a, b) != nullptr ||
-           joining(b, a) != nullptr || m_messaged.contains(pairOf(a, b));
+           joining(b, a) != nullptr || m_messaged.contains(NodePair(a, b));
 }
 
 const LogMember *ClusterLinks::leaving(qsizetype a, qsizetype b) const
@@ -113,7 +108,7 @@ void ClusterLinks::pairByMessages()
             continue;
         for (const QString &id : m_nodes[b]->heard) {
             if (const qsizetype a = senders.value(id, b); a != b)
-                m_messaged.insert(pairOf(a, b));
+                m_messaged.insert(NodePair(a, b));
         }
     }
 }
@@ -143,7 +138,7 @@ void ClusterLinks::joinClusters()
         for (const qsizetype b : m_words[a].keys())
             join(a, b);
     }
-    for (const auto &[a, b] : std::as_const(m_messaged))
+    for (const auto &[a, b] : m_messaged)
         join(a, b);
 }
 

@@ -6,9 +6,8 @@
 
 #include <QHash>
 #include <QList>
-#include <QSet>
 
-#include <utility>
+#include <set>
 
 namespace das {
 
@@ -34,6 +33,15 @@ public:
     qsizetype nodeAt(const QString &address) const;
 
 private:
+    /// Two nodes in no particular order, by their indexes in the plan.
+    struct NodePair {
+        NodePair(qsizetype a, qsizetype b) : lower(qMin(a, b)), higher(qMax(a, b)) {}
+        auto operator<=>(const NodePair &) const = default;
+
+        qsizetype lower;
+        qsizetype higher;
+    };
+
     void nameNodes(const ClusterPlan &plan);
     void readMembers(qsizetype a);
     void pairByMessages();
@@ -44,7 +52,7 @@ private:
     const QList<Result<LogFacts>> &m_nodes;
     QHash<QString, qsizetype> m_addresses;
     QList<QHash<qsizetype, const LogMember *>> m_words; ///< by node: the last about each other
-    QSet<std::pair<qsizetype, qsizetype>> m_messaged;
+    std::set<NodePair> m_messaged;
     QList<qsizetype> m_clusters; ///< by node: the first one of its cluster; -1: it does not run
 };
 
