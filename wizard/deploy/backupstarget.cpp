@@ -199,7 +199,7 @@ QString BackupsTarget::action() const
 
 void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 {
-    QList<std::pair<QString, QString>> homes;
+    QList<NodeFolder> homes;
     for (const BackupHome &home : chosenHomes())
         homes.append({home.node, home.home});
     askAboutServers(homes, session().profile(), page().dialogs(), answer);

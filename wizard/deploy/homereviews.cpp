@@ -54,16 +54,16 @@ QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &input)
     });
 }
 
-void askAboutServers(const QList<std::pair<QString, QString>> &homes, const ProductProfile *profile,
+void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *profile,
                      Dialogs &dialogs, const std::function<void(bool)> &answer)
 {
     QStringList running;
-    for (const auto &[node, home] :
-         profile == nullptr ? QList<std::pair<QString, QString>>() : homes) {
-        const Result<std::unique_ptr<PackSource>> pack = openPack(home);
+    for (const NodeFolder &folder : profile == nullptr ? QList<NodeFolder>() : folders) {
+        const Result<std::unique_ptr<PackSource>> pack = openPack(folder.path);
         const qint64 process = pack ? runningServer(**pack, *profile) : 0;
         if (process != 0)
-            running.append(HomesTarget::tr("%1, process %2").arg(node, QString::number(process)));
+            running.append(
+                HomesTarget::tr("%1, process %2").arg(folder.nodeId, QString::number(process)));
     }
     if (running.isEmpty())
         return answer(true);

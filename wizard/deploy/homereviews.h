@@ -25,9 +25,16 @@ struct HomeReview {
 /// Looks through the homes of all nodes, in their order. The future can be cancelled.
 QFuture<QList<HomeReview>> reviewHomesLater(const ClusterWork &input);
 
-/// Asks about servers that run in these homes, given with their nodes: one may have been started
-/// since they were read. Where none does, the answer is yes at once.
-void askAboutServers(const QList<std::pair<QString, QString>> &homes, const ProductProfile *profile,
+/// The installation folder of a node on this computer.
+struct NodeFolder {
+    QString nodeId;
+    QString path;
+};
+
+/// Asks the user whether to continue if servers are running in `folders`, and passes the decision
+/// to `answer`. A server may have been started since the folders were reviewed. If no server is
+/// running, `answer` is called with true at once.
+void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *profile,
                      Dialogs &dialogs, const std::function<void(bool)> &answer);
 
 } // namespace das

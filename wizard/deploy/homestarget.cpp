@@ -174,7 +174,7 @@ QString HomesTarget::action() const
 
 void HomesTarget::confirm(const std::function<void(bool)> &answer)
 {
-    QList<std::pair<QString, QString>> homes;
+    QList<NodeFolder> homes;
     for (const HomeChanges &home : m_toWrite)
         homes.append({home.nodeId, home.home});
     askAboutServers(homes, session().profile(), page().dialogs(), answer);

@@ -18,20 +18,23 @@ QString accessibleText(const Step &step)
 
 void StepModel::setSteps(const QList<Step> &steps)
 {
-    QList<Step> rows;
+    QList<Row> rows;
     for (const Step &step : steps) {
-        if (rows.isEmpty() || rows.last().section != step.section)
-            rows.append({.section = step.section});
-        rows.append(step);
+        if (rows.isEmpty() || rows.last().step.section != step.section)
+            rows.append({.isHeading = true, .step = {.section = step.section}});
+        rows.append({.isHeading = false, .step = step});
     }
-    if (!std::ranges::equal(rows, m_rows, {}, &Step::id, &Step::id)) {
+    const bool sameShape = std::ranges::equal(rows, m_rows, [](const Row &a, const Row &b) {
+        return a.isHeading == b.isHeading && a.step.id == b.step.id;
+    });
+    if (!sameShape) {
         beginResetModel();
         m_rows = rows;
         endResetModel();
         return;
     }
     for (qsizetype i = 0; i < rows.size(); ++i) {
-        if (m_rows[i] == rows[i])
+        if (m_rows[i].step == rows[i].step)
             continue;
         m_rows[i] = rows[i];
         const QModelIndex changed = index(static_cast<int>(i));
@@ -41,9 +44,10 @@ void StepModel::setSteps(const QList<Step> &steps)
 
 QModelIndex StepModel::indexOfStep(const QString &id) const
 {
-    const auto found = std::ranges::find(m_rows, id, &Step::id);
-    const bool isStep = !id.isEmpty() && found != m_rows.end();
-    return isStep ? index(static_cast<int>(found - m_rows.begin())) : QModelIndex();
+    const auto found = std::ranges::find_if(
+        m_rows, [&id](const Row &row) { return !row.isHeading && row.step.id == id; });
+    return found == m_rows.end() ? QModelIndex()
+                                 : index(static_cast<int>(std::distance(m_rows.begin(), found)));
 }
 
 int StepModel::rowCount(const QModelIndex &parent) const
@@ -55,25 +59,25 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
 {
     if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return {};
-    const Step &step = m_rows[index.row()];
-    if (step.id.isEmpty()) {
+    const Row &row = m_rows[index.row()];
+    if (row.isHeading) {
         const bool isText = role == Qt::DisplayRole || role == Qt::AccessibleTextRole;
-        return isText ? sectionTitle(step.section) : QVariant();
+        return isText ? sectionTitle(row.step.section) : QVariant();
     }
     switch (role) {
     case Qt::DisplayRole:
-        return step.title;
+        return row.step.title;
     case Qt::AccessibleTextRole:
-        return accessibleText(step);
+        return accessibleText(row.step);
     case Qt::ToolTipRole:
     case SummaryRole:
-        return step.status.summary;
+        return row.step.status.summary;
     case IdRole:
-        return step.id;
+        return row.step.id;
     case StateRole:
-        return QVariant::fromValue(step.status.state);
+        return QVariant::fromValue(row.step.status.state);
     case CurrentRole:
-        return step.isCurrent;
+        return row.step.isCurrent;
     default:
         return {};
     }
@@ -81,10 +85,10 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
 
 Qt::ItemFlags StepModel::flags(const QModelIndex &index) const
 {
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid) || m_rows[index.row()].id.isEmpty())
+    if (!checkIndex(index, CheckIndexOption::IndexIsValid) || m_rows[index.row()].isHeading)
         return Qt::NoItemFlags;
-    return m_rows[index.row()].isReachable ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
-                                           : Qt::ItemIsSelectable;
+    return m_rows[index.row()].step.isReachable ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
+                                                : Qt::ItemIsSelectable;
 }
 
 } // namespace das

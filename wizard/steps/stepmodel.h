@@ -43,7 +43,13 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
 
 private:
-    QList<Step> m_rows; ///< a heading has no id: only its section counts
+    /// A row of the list: a step, or the heading of a section.
+    struct Row {
+        bool isHeading = false;
+        Step step; ///< For a heading, only the section is set.
+    };
+
+    QList<Row> m_rows;
 };
 
 } // namespace das

@@ -18,9 +18,15 @@ namespace {
 constexpr qsizetype kMaxCauses = 50; ///< more are not read one by one; the report has all
 constexpr qreal kMaxHeight = 12;
 
-/// The issue as the window says it. `step`: where its cure is done; empty: not here.
-Issue shownIssue(const Cause &cause, QString &step)
+/// An issue from the logs, worded for the window.
+struct ShownIssue {
+    Issue issue;
+    QString stepId; ///< The page on which the issue can be fixed. Empty if there is none.
+};
+
+ShownIssue shownIssue(const Cause &cause)
 {
+    QString step;
     Issue shown = cause.issue;
     QString cure = namingPages(shown.fix.label, &step);
     // The words of the verb name its options where the page has buttons.
@@ -37,7 +43,7 @@ Issue shownIssue(const Cause &cause, QString &step)
     if (!step.isEmpty())
         shown.fix = {CausesView::tr("Go to %1").arg(stepTitle(step)),
                      [](ClusterPlan & /*plan*/) {}};
-    return shown;
+    return {shown, step};
 }
 
 } // namespace
@@ -53,13 +59,12 @@ CausesView::CausesView(QWidget *parent) : ContentArea(new QWidget, parent)
 
 void CausesView::setCauses(const QList<Cause> &causes)
 {
-    QList<std::pair<Issue, QString>> issues;
+    QList<ShownIssue> issues;
     QStringList texts;
     for (const Cause &cause : causes.first(std::min(causes.size(), kMaxCauses))) {
-        QString step;
-        const Issue issue = shownIssue(cause, step);
+        issues.append(shownIssue(cause));
+        const Issue &issue = issues.last().issue;
         texts.append(severityName(issue.severity) + issue.message + issue.detail);
-        issues.append({issue, step});
     }
     setVisible(!issues.isEmpty());
     if (std::exchange(m_shown, texts) == texts)

@@ -127,9 +127,8 @@ void ClusterLogs::read()
         m_readsAgain = true;
         return;
     }
-    LogsAnswer input;
-    input.plan = m_session.plan();
-    if (m_session.profile() == nullptr || input.plan.nodes.isEmpty())
+    LogsInput input{.plan = m_session.plan(), .profile = m_session.profile(), .logs = {}};
+    if (input.profile == nullptr || input.plan.nodes.isEmpty())
         return forget();
     QHash<QString, LogFollower> known;
     for (const LogFollower &log : std::as_const(m_answer.logs))
@@ -141,12 +140,12 @@ void ClusterLogs::read()
     const auto sameFile = [](const LogFollower &a, const LogFollower &b) {
         return a.file() == b.file();
     };
-    input.isNew = isUnread() || input.plan != m_answer.plan ||
-                  !std::ranges::equal(input.logs, m_answer.logs, sameFile);
+    input.hasVerdicts = !isUnread() && input.plan == m_answer.plan &&
+                        std::ranges::equal(input.logs, m_answer.logs, sameFile);
     m_isReading = true;
     m_sinceBegin.start();
     m_delay.start();
-    m_watcher.setFuture(readLogsLater(*m_session.profile(), input, m_pool));
+    m_watcher.setFuture(readLogsLater(input, m_pool));
     if (isUnread())
         emit progressed();
 }

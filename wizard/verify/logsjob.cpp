@@ -45,9 +45,11 @@ QStringList watchableOf(const QList<LogFollower> &logs)
     return paths;
 }
 
-LogsAnswer answerOf(const ProductProfile &profile, LogsAnswer answer, Promise &promise)
+LogsAnswer answerOf(const LogsInput &input, Promise &promise)
 {
-    answer.isNew = readAll(answer.logs, answer.plan, promise) || answer.isNew;
+    LogsAnswer answer;
+    answer.logs = input.logs;
+    answer.isNew = readAll(answer.logs, input.plan, promise) || !input.hasVerdicts;
     if (promise.isCanceled())
         return answer;
     answer.watchable = watchableOf(answer.logs);
@@ -56,7 +58,8 @@ LogsAnswer answerOf(const ProductProfile &profile, LogsAnswer answer, Promise &p
     QList<Result<LogFacts>> nodes;
     for (const LogFollower &log : std::as_const(answer.logs))
         nodes.append(log.facts());
-    answer.verdicts = judgeCluster(profile, answer.plan, nodes);
+    answer.plan = input.plan;
+    answer.verdicts = judgeCluster(*input.profile, input.plan, nodes);
     answer.summary = summaryOf(answer.verdicts);
     answer.causes = causesOf(answer.verdicts, answer.summary);
     return answer;
@@ -64,12 +67,10 @@ LogsAnswer answerOf(const ProductProfile &profile, LogsAnswer answer, Promise &p
 
 } // namespace
 
-QFuture<LogsAnswer> readLogsLater(const ProductProfile &profile, const LogsAnswer &known,
-                                  QThreadPool &pool)
+QFuture<LogsAnswer> readLogsLater(const LogsInput &input, QThreadPool &pool)
 {
-    return QtConcurrent::run(&pool, [&profile, known](Promise &promise) {
-        promise.addResult(answerOf(profile, known, promise));
-    });
+    return QtConcurrent::run(
+        &pool, [input](Promise &promise) { promise.addResult(answerOf(input, promise)); });
 }
 
 } // namespace das

@@ -14,6 +14,16 @@ class QThreadPool;
 
 namespace das {
 
+/// The input of readLogsLater(). The worker thread gets its own copy.
+struct LogsInput {
+    ClusterPlan plan;
+    const ProductProfile *profile = nullptr; ///< Must not be null.
+    QList<LogFollower> logs; ///< One for each node, at the position where the last reading ended.
+    /// Whether the previous verdicts are for the same plan and log files. If so, new verdicts are
+    /// computed only when a log has changed.
+    bool hasVerdicts = false;
+};
+
 struct LogsAnswer {
     QList<LogFollower> logs; ///< one for each node, read to its present end
     QStringList watchable;   ///< their files and folders, as far as they exist
@@ -26,9 +36,7 @@ struct LogsAnswer {
 
 /// Reads on and judges on a thread of `pool`, which is not to be the global one: Qt paints with
 /// that, and a big log would keep it. Cancelling the future stops it after the next piece of a
-/// file. Progress is counted in thousandths of a node; its text is the node. Of `known` the plan
-/// and the logs count, and `isNew` if they were not judged like that yet.
-QFuture<LogsAnswer> readLogsLater(const ProductProfile &profile, const LogsAnswer &known,
-                                  QThreadPool &pool);
+/// file. Progress is counted in thousandths of a node; its text is the node.
+QFuture<LogsAnswer> readLogsLater(const LogsInput &input, QThreadPool &pool);
 
 } // namespace das

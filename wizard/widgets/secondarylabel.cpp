@@ -28,7 +28,7 @@ void SecondaryLabel::setSecondary(bool on)
 
 int SecondaryLabel::heightForWidth(int width) const
 {
-    const std::tuple now{text(), font(), contentsMargins()};
+    const MeasuredContent now{text(), font(), contentsMargins()};
     if (now != m_measured) {
         m_measured = now;
         m_heights.clear();

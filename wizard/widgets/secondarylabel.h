@@ -26,8 +26,17 @@ protected:
 private:
     void applyColour();
 
+    /// The properties that the cached heights depend on.
+    struct MeasuredContent {
+        QString text;
+        QFont font;
+        QMargins margins;
+
+        bool operator==(const MeasuredContent &) const = default;
+    };
+
     bool m_isSecondary = true;
-    mutable std::tuple<QString, QFont, QMargins> m_measured;
+    mutable MeasuredContent m_measured;
     mutable QHash<int, int> m_heights; ///< of what was measured, by width
 };
 

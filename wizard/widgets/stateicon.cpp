@@ -6,6 +6,7 @@
 #include <QAbstractItemView>
 #include <QEvent>
 #include <QPainter>
+#include <QPointer>
 #include <QStyle>
 #include <QTimer>
 
@@ -14,6 +15,49 @@ using namespace std::chrono_literals;
 namespace das {
 
 namespace {
+
+/// Animates all spinners in step. The timer runs only while a spinner is being painted, so an idle
+/// window causes no wake-ups.
+class SpinnerTimer : public QObject {
+public:
+    SpinnerTimer()
+    {
+        m_timer.setInterval(100ms);
+        connect(&m_timer, &QTimer::timeout, this, &SpinnerTimer::tick);
+    }
+
+    /// Returns the current angle in degrees, and schedules a repaint of `widget` for the next angle
+    /// unless its style has animations turned off.
+    int angle(QWidget *widget)
+    {
+        if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) > 0) {
+            if (!m_widgets.contains(widget))
+                m_widgets.append(widget);
+            if (!m_timer.isActive())
+                m_timer.start();
+        }
+        return m_angle;
+    }
+
+private:
+    void tick()
+    {
+        if (m_widgets.isEmpty()) {
+            m_timer.stop();
+            return;
+        }
+        m_angle = (m_angle + 30) % 360;
+        const QList<QPointer<QWidget>> widgets = std::exchange(m_widgets, {});
+        for (const QPointer<QWidget> &widget : widgets) {
+            if (widget != nullptr)
+                widget->update();
+        }
+    }
+
+    QTimer m_timer;
+    QList<QPointer<QWidget>> m_widgets;
+    int m_angle = 0;
+};
 
 /// "running" turns around its middle, of which `widget` is updated.
 void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *widget,
@@ -34,17 +78,8 @@ void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *wi
 
 int turningAngle(QWidget *widget)
 {
-    constexpr std::chrono::milliseconds kTick = 100ms;
-    if (widget->style()->styleHint(QStyle::SH_Widget_Animation_Duration, nullptr, widget) <= 0)
-        return 0;
-    if (!widget->property("isTurning").toBool()) {
-        widget->setProperty("isTurning", true);
-        QTimer::singleShot(kTick, widget, [widget] {
-            widget->setProperty("isTurning", false);
-            widget->update();
-        });
-    }
-    return static_cast<int>(std::chrono::steady_clock::now().time_since_epoch() / kTick % 12) * 30;
+    static SpinnerTimer timer;
+    return timer.angle(widget);
 }
 
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
