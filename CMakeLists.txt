@@ -32,7 +32,7 @@ add_link_options($<${DAS_HARDENED}:LINKER:-z,relro,-z,now>)
 # Where it was built does not show in what is shipped.
 add_compile_options($<${DAS_HARDENED}:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 
-find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent Core Network Sql)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent Core Network Sql Xml)
 find_package(PkgConfig REQUIRED)
 include(GNUInstallDirs)
 qt_standard_project_setup()

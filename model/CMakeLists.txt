@@ -51,6 +51,7 @@ set(sources
     profile/profilecatalog.cpp
     profile/profilereader.cpp
     profile/startline.cpp
+    profile/strictxmlreader.cpp
     pack/archives.cpp
     pack/jardownloads.cpp
     pack/jars.cpp
@@ -192,7 +193,8 @@ target_compile_options(das_verify PRIVATE $<$<CONFIG:Release>:-O2>)
 set_target_properties(das_verify PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 target_link_libraries(das_support PRIVATE das_translations PkgConfig::LIBGCRYPT)
-target_link_libraries(das_profile PRIVATE das_resources)
+target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
+target_link_libraries(das_verify PRIVATE Qt6::Xml)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)
 target_link_libraries(das_rollout PRIVATE yaml-cpp)

@@ -1,4 +1,4 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Network Test Xml)
+find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Network Test)
 find_package(yaml-cpp REQUIRED)
 
 # Tests need not be fast: so they compile faster. The programs and their libraries are as they are shipped.

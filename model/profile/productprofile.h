@@ -14,7 +14,6 @@ struct EditTemplate {
     EditOp op;
     QString when; ///< "flag" or "!flag"; several, all of which must hold, are separated by blanks
     QString forEach; ///< name of a list fact
-    int line = 0;    ///< of the profile
     // Of its file:
     QString path;
     DocumentKind kind = DocumentKind::Xml;
@@ -43,7 +42,6 @@ struct CopyTemplate {
     QString forEach; ///< list fact with items {path, fileName, where}
     QString to;      ///< folder below the home
     QString why;
-    int line = 0; ///< of the profile
 };
 
 /// A port that the server opens (facts: ports, port list).
@@ -55,7 +53,6 @@ struct PortTemplate {
     QString users; ///< who connects: "cluster", "clients", "people", "local", or "none" (open, but
                    ///< unused)
     QString what;  ///< "Thrift events", ...
-    int line = 0;  ///< of the profile
 };
 
 /// A `why` or `what` of a profile in the language of the application.

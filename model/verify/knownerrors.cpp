@@ -1,9 +1,8 @@
 #include "verify/knownerrors.h"
 
+#include "profile/strictxmlreader.h"
+#include "support/fileio.h"
 #include "support/text.h"
-
-#include <QFile>
-#include <QXmlStreamReader>
 
 #include <array>
 #include <vector>
@@ -17,34 +16,45 @@ namespace das {
 
 namespace {
 
-Severity severityNamed(QStringView name)
+Severity readSeverity(StrictXmlReader &xml, const QDomElement &element)
 {
-    return name == "hint"_L1      ? Severity::Hint
-           : name == "warning"_L1 ? Severity::Warning
-                                  : Severity::Error;
+    const QString name = element.attribute(u"severity"_s, severityName(Severity::Error));
+    for (const Severity severity : {Severity::Hint, Severity::Warning, Severity::Error}) {
+        if (name == severityName(severity))
+            return severity;
+    }
+    xml.refuse(element, u"there is no severity \"%1\""_s.arg(name));
+    return Severity::Error;
 }
 
-QList<KnownError> readRows()
+KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
+{
+    if (element.tagName() != "error"_L1)
+        xml.refuse(element, u"unknown element <%1>"_s.arg(element.tagName()));
+    xml.checkAttributes(element, {u"id"_s, u"signs"_s, u"means"_s, u"cure"_s},
+                        {u"severity"_s, u"logger"_s, u"also"_s, u"until-started"_s});
+    xml.checkEmpty(element);
+    return {.id = element.attribute(u"id"_s),
+            .severity = readSeverity(xml, element),
+            .logger = element.attribute(u"logger"_s),
+            .signs = element.attribute(u"signs"_s).split(u'|'),
+            .also = element.attribute(u"also"_s),
+            .meaning = element.attribute(u"means"_s).toUtf8(),
+            .fix = element.attribute(u"cure"_s).toUtf8(),
+            .isOfStart = xml.boolean(element, u"until-started"_s)};
+}
+
+QList<KnownError> loadBuiltInErrors()
 {
     initialiseResources();
-    QFile file(u":/das/verify/knownerrors.xml"_s);
-    if (!file.open(QIODevice::ReadOnly))
-        qFatal("%s", qUtf8Printable(file.errorString()));
-    QXmlStreamReader xml(&file);
-    QList<KnownError> rows;
-    xml.readNextStartElement();
-    while (xml.readNextStartElement()) {
-        const QXmlStreamAttributes row = xml.attributes();
-        rows.append({row.value("id"_L1).toString(), severityNamed(row.value("severity"_L1)),
-                     row.value("logger"_L1).toString(),
-                     row.value("signs"_L1).toString().split(u'|'), row.value("also"_L1).toString(),
-                     row.value("means"_L1).toUtf8(), row.value("cure"_L1).toUtf8(),
-                     row.hasAttribute("until-started"_L1)});
-        xml.skipCurrentElement();
-    }
-    if (xml.hasError())
-        qFatal("knownerrors.xml:%lld: %s", xml.lineNumber(), qUtf8Printable(xml.errorString()));
-    return rows;
+    const QString file = u"knownerrors.xml"_s;
+    const Result<QList<KnownError>> errors =
+        readFile(u":/das/verify/"_s + file).and_then([&file](const QByteArray &bytes) {
+            return readKnownErrors(bytes, file);
+        });
+    if (!errors)
+        qFatal("%s", qUtf8Printable(errors.error().text()));
+    return *errors;
 }
 
 /// Finds the signs of all rows in one pass over a text.
@@ -108,9 +118,19 @@ QString KnownError::translatedFix() const
     return Text::tr(fix.constData());
 }
 
+Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file)
+{
+    StrictXmlReader xml(bytes, file, "known-errors"_L1);
+    xml.checkAttributes(xml.root(), {});
+    QList<KnownError> errors;
+    for (const QDomElement &element : xml.children(xml.root()))
+        errors.append(readKnownError(xml, element));
+    return xml.result().map([&errors] { return errors; });
+}
+
 const QList<KnownError> &knownErrors()
 {
-    static const QList<KnownError> rows = readRows();
+    static const QList<KnownError> rows = loadBuiltInErrors();
     return rows;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "plan/issue.h"
+#include "support/result.h"
 #include "verify/logreader.h"
 
 #include <QByteArray>
@@ -26,6 +27,11 @@ struct KnownError {
     QString translatedFix() const;
 };
 
+/// Reads a table in the format of knownerrors.xml. Fails with `file` and the line if the XML is not
+/// well-formed, or if an element, attribute or severity is unknown or an attribute is missing.
+Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file);
+
+/// Returns the table that is built into the program.
 const QList<KnownError> &knownErrors();
 
 /// The first row that fits an event, before or after the start is complete; nullptr if there is

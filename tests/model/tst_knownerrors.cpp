@@ -1,4 +1,6 @@
 #include "support/logcluster.h"
+#include "support/resultmacros.h"
+#include "verify/knownerrors.h"
 #include "verify/logfacts.h"
 #include "verify/nodelog.h"
 
@@ -387,6 +389,29 @@ class TestKnownErrors : public QObject {
     Q_OBJECT
 
 private slots:
+    void mistake_in_the_table_is_reported_with_file_and_line_data()
+    {
+        QTest::addColumn<QByteArray>("row");
+        QTest::addColumn<QString>("message");
+        const QByteArray start = "<error id='a' signs='abc' means='m' ";
+        QTest::newRow("unknown element") << "<warning/>"_ba << u"unknown element <warning>"_s;
+        QTest::newRow("unknown attribute")
+            << QByteArray(start + "cure='c' loger='L'/>") << u"<error> has no attribute loger"_s;
+        QTest::newRow("missing attribute")
+            << QByteArray(start + "/>") << u"<error> needs the attribute cure"_s;
+        QTest::newRow("unknown severity") << QByteArray(start + "cure='c' severity='warn'/>")
+                                          << u"there is no severity \"warn\""_s;
+        QTest::newRow("broken XML") << "<error></warning>"_ba << QString();
+    }
+
+    void mistake_in_the_table_is_reported_with_file_and_line()
+    {
+        QFETCH(const QByteArray, row);
+        QFETCH(const QString, message);
+        QVERIFY_ERROR(readKnownErrors("<known-errors>\n" + row + "\n</known-errors>", u"x.xml"_s),
+                      u"x.xml:2: "_s + message);
+    }
+
     void each_is_recognised_data()
     {
         QTest::addColumn<int>("index");

@@ -54,39 +54,52 @@ private slots:
         row("unknown kind", "<file path='a' kind='json'/>",
             u"x.xml:3: there is no kind \"json\""_s);
         row("unknown edit", "<file path='a' kind='xml'><delete/></file>",
-            u"there is no edit <delete>"_s);
+            u"x.xml:3: there is no edit <delete>"_s);
         row("unknown attribute", "<file path='a' kind='xml' mode='1'/>",
-            u"<file> has no attribute mode"_s);
+            u"x.xml:3: <file> has no attribute mode"_s);
         row("missing attribute", "<file path='a' kind='xml'><set id='a' at='/a' why='w'/></file>",
-            u"<set> needs the attribute value"_s);
+            u"x.xml:3: <set> needs the attribute value"_s);
         row("unknown fact",
             "<file path='a' kind='xml'>\n<set id='a' at='/a' value='${no.fact}' why='w'/></file>",
             u"x.xml:4: there is no fact \"no.fact\""_s);
         row("unknown flag", "<file path='a' kind='xml' when='node.is'/>",
-            u"there is no flag fact \"node.is\""_s);
+            u"x.xml:3: there is no flag fact \"node.is\""_s);
         row("unknown list", "<copy id='a' for-each='jars' to='lib' why='w'/>",
-            u"there is no list fact \"jars\""_s);
+            u"x.xml:3: there is no list fact \"jars\""_s);
         row("item outside its list",
             "<file path='a' kind='xml'><set id='a' at='/a' value='${item.ip}' why='w'/></file>",
-            u"there is no fact \"item.ip\""_s);
+            u"x.xml:3: there is no fact \"item.ip\""_s);
         row("id twice",
             "<file path='a' kind='xml'><set id='a' at='/a' value='' why='w'/>\n<set id='a' at='/b' "
             "value='' "
             "why='w'/></file>",
-            u"x.xml:4: the id \"a\" stands twice"_s);
+            u"x.xml:4: the id \"a\" is used twice"_s);
         row("port without a number", "<port id='p' number='http' users='people' what='w'/>",
-            u"\"http\" is not a number"_s);
+            u"x.xml:3: \"http\" is not a number"_s);
         row("port with unknown users", "<port id='p' number='1' users='all' what='w'/>",
-            u"users must be one of"_s);
-        row("unknown part", "<use part='nothing'/>", u"there is no part nothing"_s);
+            u"x.xml:3: users must be one of"_s);
+        row("unknown part", "<use part='nothing'/>", u"x.xml:3: there is no part nothing"_s);
         row("broken path",
             "<file path='a' kind='xml'><set id='a' at='/a[b' value='' why='w'/></file>",
             u"x.xml:3"_s);
-        row("broken XML", "<file", u"x.xml:"_s);
+        row("broken XML", "\n<file></port>", u"x.xml:4: "_s);
+        row("attribute twice", "<use part='a' part='b'/>", u"x.xml:3: Attribute"_s);
+        row("first of several unknown attributes", "<use part='a' z='' b='' y='' c=''/>",
+            u"x.xml:3: <use> has no attribute b"_s);
+        row("element in an empty element",
+            "<port id='p' number='1' users='none' what='w'>\n<port/></port>",
+            u"x.xml:4: unknown element <port>"_s);
+        row("text between edits", "<file path='a' kind='xml'>set</file>",
+            u"x.xml:3: <file> takes no text"_s);
+        row("not a boolean", "\n\n<file path='a' kind='xml' optional='yes'/>",
+            u"x.xml:5: \"yes\" is not true or false"_s);
+        row("fragment outside CDATA",
+            "<file path='a' kind='xml'>\n<ensure id='a' at='/a' why='w'>&lt;a/></ensure></file>",
+            u"x.xml:4: <ensure> must contain exactly one CDATA section"_s);
         QTest::newRow("unknown pattern") << QByteArray(profileWith("").replace("custom", "ring"))
-                                         << u"there is no pattern \"ring\""_s;
+                                         << u"x.xml:2: there is no pattern \"ring\""_s;
         QTest::newRow("other root")
-            << QByteArray("<product/>") << u"the root element must be <profile>"_s;
+            << QByteArray("<product/>") << u"x.xml:1: the root element must be <profile>"_s;
     }
 
     void mistakes_are_named_with_their_line()
@@ -94,6 +107,27 @@ private slots:
         QFETCH(QByteArray, content);
         QFETCH(QString, message);
         QVERIFY_ERROR(readProfile(content, u"x.xml"_s, noParts), message);
+    }
+
+    void duplicate_id_in_a_part_is_reported_with_the_file_of_the_part()
+    {
+        const QByteArray read = "<read id='a' file='f' at='/a'/>";
+        const auto readPart = [&read](const QString & /*name*/) -> Result<QByteArray> {
+            return QByteArray("<part>\n" + read + "</part>");
+        };
+        QVERIFY_ERROR(readProfile(profileWith(read + "<use part='p'/>"), u"x.xml"_s, readPart),
+                      u"parts/p.xml:2: the id \"a\" is used twice"_s);
+    }
+
+    void fragment_keeps_its_white_space_quotes_and_attribute_order()
+    {
+        const QByteArray fragment = "\n<a z='1'  b=\"2\">\n\t<b></b> \n\n  <c>&quot;</c>\n</a>\n";
+        const Result<ProductProfile> profile = readProfile(
+            profileWith("<file path='a' kind='xml'><ensure id='a' at='/a' why='w'>\n  <![CDATA[" +
+                        fragment + "]]>\n</ensure></file>"),
+            u"x.xml"_s, noParts);
+        QVERIFY_OK(profile);
+        QCOMPARE(profile->files.first().edits.first().op.value.toUtf8(), fragment);
     }
 
     void part_that_uses_itself_is_refused()

@@ -1,0 +1,132 @@
+#include "profile/strictxmlreader.h"
+
+namespace das {
+
+namespace {
+
+Result<QDomDocument> parseDocument(const QByteArray &bytes, const QString &file)
+{
+    QDomDocument document;
+#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
+    if (const QDomDocument::ParseResult parsed = document.setContent(bytes); !parsed)
+        return fail(parsed.errorMessage, file, int(parsed.errorLine));
+#else
+    QString message;
+    int line = 0;
+    if (!document.setContent(bytes, &message, &line))
+        return fail(message, file, line);
+#endif
+    return document;
+}
+
+/// Returns the child nodes of `element` without its comments.
+QList<QDomNode> contentNodes(const QDomElement &element)
+{
+    QList<QDomNode> nodes;
+    for (QDomNode node = element.firstChild(); !node.isNull(); node = node.nextSibling()) {
+        if (!node.isComment())
+            nodes.append(node);
+    }
+    return nodes;
+}
+
+} // namespace
+
+StrictXmlReader::StrictXmlReader(const QByteArray &bytes, QString file, QLatin1StringView rootName)
+    : m_file(std::move(file))
+{
+    const Result<QDomDocument> document = parseDocument(bytes, m_file);
+    if (!document) {
+        refuse(document.error());
+        return;
+    }
+    m_document = *document;
+    if (const QDomElement root = m_document.documentElement(); root.tagName() == rootName)
+        m_root = root;
+    else
+        refuse(root, u"the root element must be <%1>"_s.arg(rootName));
+}
+
+QList<QDomElement> StrictXmlReader::children(const QDomElement &parent)
+{
+    QList<QDomElement> elements;
+    for (const QDomNode &node : contentNodes(parent)) {
+        if (node.isElement())
+            elements.append(node.toElement());
+        else
+            refuse(node, u"<%1> takes no text"_s.arg(parent.tagName()));
+    }
+    return elements;
+}
+
+QString StrictXmlReader::cdata(const QDomElement &element)
+{
+    const QList<QDomNode> nodes = contentNodes(element);
+    if (nodes.size() == 1 && nodes.first().isCDATASection())
+        return nodes.first().nodeValue();
+    refuse(element, u"<%1> must contain exactly one CDATA section"_s.arg(element.tagName()));
+    return {};
+}
+
+bool StrictXmlReader::boolean(const QDomElement &element, const QString &name, bool fallback)
+{
+    if (!element.hasAttribute(name))
+        return fallback;
+    const QString text = element.attribute(name);
+    if (text != "true"_L1 && text != "false"_L1)
+        refuse(element, u"\"%1\" is not true or false"_s.arg(text));
+    return text == "true"_L1;
+}
+
+int StrictXmlReader::number(const QDomElement &element, const QString &name)
+{
+    const QString text = element.attribute(name);
+    bool isNumber = false;
+    const int value = text.toInt(&isNumber);
+    if (!isNumber || value < 0)
+        refuse(element, u"\"%1\" is not a number"_s.arg(text));
+    return value;
+}
+
+void StrictXmlReader::checkAttributes(const QDomElement &element, const QStringList &required,
+                                      const QStringList &optional)
+{
+    const QDomNamedNodeMap attributes = element.attributes();
+    QStringList unknown;
+    for (int i = 0; i < attributes.size(); ++i) {
+        const QString name = attributes.item(i).nodeName();
+        if (!required.contains(name) && !optional.contains(name))
+            unknown.append(name);
+    }
+    unknown.sort(); // The order of QDomNamedNodeMap differs from run to run.
+    if (!unknown.isEmpty())
+        refuse(element, u"<%1> has no attribute %2"_s.arg(element.tagName(), unknown.first()));
+    for (const QString &name : required) {
+        if (!element.hasAttribute(name))
+            refuse(element, u"<%1> needs the attribute %2"_s.arg(element.tagName(), name));
+    }
+}
+
+void StrictXmlReader::checkEmpty(const QDomElement &element)
+{
+    for (const QDomElement &child : children(element))
+        refuse(child, u"unknown element <%1>"_s.arg(child.tagName()));
+}
+
+void StrictXmlReader::refuse(const QDomNode &node, const QString &message)
+{
+    refuse({message, m_file, node.lineNumber()});
+}
+
+void StrictXmlReader::refuse(const Error &error)
+{
+    if (!m_error)
+        m_error = error;
+}
+
+Result<> StrictXmlReader::result() const
+{
+    return m_error ? Result<>(tl::unexpected(*m_error)) : Result<>();
+}
+
+} // namespace das
