@@ -1,4 +1,4 @@
-find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets PrintSupport Svg)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg)
 
 set(CMAKE_AUTOMOC ON)
 
@@ -39,7 +39,6 @@ add_library(das_wizard STATIC
     deploymentsync/deploymentsyncpage.cpp
     diagram/diagramexport.cpp
     diagram/diagrampainter.cpp
-    diagram/diagramprint.cpp
     diagram/diagramscene.cpp
     diagram/diagramtoolbar.cpp
     diagram/diagramview.cpp
@@ -153,15 +152,13 @@ add_library(das_wizard STATIC
 )
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_wizard PUBLIC das_probe das_keyring Qt6::Widgets PRIVATE das_options das_resources
-                      Qt6::Concurrent Qt6::PrintSupport Qt6::Svg)
+                      Qt6::Concurrent Qt6::Svg)
 if(UNIX AND NOT APPLE)
     find_package(Fontconfig REQUIRED GLOBAL)
     target_link_libraries(das_wizard PRIVATE Fontconfig::Fontconfig)
     target_compile_definitions(das_wizard PRIVATE DAS_FONTCONFIG)
 endif()
 add_dependencies(das_wizard das_plugins)
-das_add_plugin(das-setup-wizard das-printing diagram/printingplugin.cpp "das_support;Qt6::PrintSupport")
-target_include_directories(das-printing PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_precompile_headers(das_wizard PRIVATE
     <QApplication> <QBoxLayout> <QHash> <QLabel> <QList> <QPainter> <QString> <QStringList> <QWidget>
     <algorithm> <functional> <memory> <optional>)

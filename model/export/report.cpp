@@ -109,7 +109,6 @@ QString stateOf(const BackupSet &write)
     return u"interrupted"_s;
 }
 
-/// Qt's own rich text knows only the simplest of these; the rest is for browsers.
 const QString kStyle =
     u"body { font: 15px/1.45 'Noto Sans', 'DejaVu Sans', sans-serif; "
     "color: #232629; max-width: 1080px; margin: 32px auto; padding: 0 24px }\n"
@@ -127,6 +126,18 @@ const QString kStyle =
     "max-width: none } h1 { font-size: 15pt } h2 { font-size: 10pt; "
     "margin: 8pt 0 1pt; break-after: avoid } svg { max-height: 92mm } th { font-size: 7pt } "
     "th, td { padding: 1.5pt 8pt 1.5pt 0 } }\n"_s;
+
+QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const ReportNotes &notes,
+                   const QString &drawing)
+{
+    const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
+    const SvgTitle title = svgTitle(name, plan, profile, {});
+    QStringList about{title.summary, u"cluster "_s + plan.cluster.domain, notes.date};
+    about.removeAll(QString());
+    return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escaped(name), escaped(about.join(u" · "_s))) +
+           drawing + nodesHtml(profile, plan) + databasesHtml(plan) +
+           servicesTable(profile, plan, notes.state) + notes.writes;
+}
 
 } // namespace
 
@@ -148,19 +159,6 @@ QString writtenTable(const ClusterPlan &plan)
         }
     }
     return table(u"Deployments"_s, {u"Time"_s, u"Node"_s, u"Files"_s, u"State"_s}, rows.values());
-}
-
-QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const ReportNotes &notes,
-                   const QString &drawing)
-{
-    const EnglishTexts english;
-    const QString name = notes.name.isEmpty() ? plan.cluster.domain : notes.name;
-    const SvgTitle title = svgTitle(name, plan, profile, {});
-    QStringList about{title.summary, u"cluster "_s + plan.cluster.domain, notes.date};
-    about.removeAll(QString());
-    return u"<h1>%1</h1>\n<p>%2</p>\n"_s.arg(escaped(name), escaped(about.join(u" · "_s))) +
-           drawing + nodesHtml(profile, plan) + databasesHtml(plan) +
-           servicesTable(profile, plan, notes.state) + notes.writes;
 }
 
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,

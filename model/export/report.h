@@ -28,9 +28,4 @@ QString writtenTable(const ClusterPlan &plan);
 QByteArray clusterReport(const ProductProfile *profile, const ClusterPlan &plan,
                          const ReportNotes &notes);
 
-/// The same without head and style sheet, with `drawing` in place of the drawing: elements that
-/// QTextDocument knows too.
-QString reportBody(const ProductProfile *profile, const ClusterPlan &plan, const ReportNotes &notes,
-                   const QString &drawing);
-
 } // namespace das

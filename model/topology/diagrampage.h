@@ -22,7 +22,7 @@ SvgTitle svgTitle(const QString &planName, const ClusterPlan &plan, const Produc
 /// A4 landscape at 96 dots an inch.
 inline constexpr QSizeF kDiagramPageSize{1123, 794};
 
-/// A drawing on a sheet of paper: what every export and the printer show.
+/// A drawing on a sheet of paper: what every export shows.
 struct DiagramPage {
     QList<DiagramText> title; ///< in units of the page
     QPointF origin;           ///< where the drawing begins

@@ -69,15 +69,6 @@ private slots:
             hasInk = image.pixelColor(x, image.height() / 3) != QColor(Qt::white);
         QVERIFY(hasInk);
     }
-
-    void pdf_is_one_page_of_vectors()
-    {
-        const QByteArray pdf = exported(ExportFormat::Pdf, sheetOf(manyNodes()));
-        QVERIFY(pdf.contains("%%EOF"));
-        QCOMPARE(pdf.count("/Type /Page\n"), 1);
-        QVERIFY(!pdf.contains("/Subtype /Image"));
-        QVERIFY2(pdf.size() < 200000, qPrintable(QString::number(pdf.size())));
-    }
 };
 
 } // namespace das

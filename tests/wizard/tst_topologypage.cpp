@@ -12,7 +12,6 @@
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
-#include <QDialog>
 #include <QElapsedTimer>
 #include <QImage>
 #include <QMenu>
@@ -427,9 +426,7 @@ private slots:
         QTest::addColumn<QByteArray>("start");
         QTest::newRow("svg") << u"svg"_s << QByteArray("<?xml");
         QTest::newRow("png") << u"png"_s << QByteArray("\x89PNG");
-        QTest::newRow("pdf") << u"pdf"_s << QByteArray("%PDF-1.");
         QTest::newRow("report-html") << u"report-html"_s << QByteArray("<!DOCTYPE html>");
-        QTest::newRow("report-pdf") << u"report-pdf"_s << QByteArray("%PDF-1.");
     }
     void export_writes_the_file()
     {
@@ -460,25 +457,13 @@ private slots:
     void export_that_fails_tells_why()
     {
         Page page(sharedAddress());
-        page.driver.dialogs().path = page.driver.files().path(u"missing/drawing.pdf"_s);
-        page.exportAs(u"pdf"_s);
+        page.driver.dialogs().path = page.driver.files().path(u"missing/drawing.svg"_s);
+        page.exportAs(u"svg"_s);
         QTRY_COMPARE(page.driver.dialogs().shown.size(), 2); // where to, and the error
-        QVERIFY2(page.driver.dialogs().shown.last().contains("drawing.pdf"_L1),
+        QVERIFY2(page.driver.dialogs().shown.last().contains("drawing.svg"_L1),
                  qPrintable(page.driver.dialogs().shown.last()));
         QVERIFY(page.text(u"topologyExportLabel"_s).isEmpty());
         QVERIFY(page.driver.find(u"topologyExportButton"_s)->isEnabled());
-    }
-
-    void print_asks_without_blocking()
-    {
-        Page page(sharedAddress());
-        page.driver.click(u"topologyPrintButton"_s);
-        auto *dialog = page.driver.wizard().findChild<QDialog *>(u"printDialog"_s);
-        QVERIFY(dialog != nullptr);
-        QVERIFY(dialog->isVisible());
-        dialog->reject();
-        QTRY_VERIFY(page.driver.wizard().findChild<QDialog *>(u"printDialog"_s) == nullptr);
-        QVERIFY(page.text(u"topologyExportLabel"_s).isEmpty());
     }
 
     /// Measured against what the model needs for the same plan, so that slow machines do not fail.

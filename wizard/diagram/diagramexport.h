@@ -5,17 +5,14 @@
 
 #include <QFont>
 
-class QPageLayout;
-class QPainter;
-
 namespace das {
 
-enum class ExportFormat : quint8 { Svg, Png, Pdf, Slide, HtmlReport, PdfReport };
+enum class ExportFormat : quint8 { Svg, Png, Slide, HtmlReport };
 
-/// "svg", "png", "pdf" or "html".
+/// "svg", "png" or "html".
 QString suffixOf(ExportFormat format);
 
-/// What every export and the printer show: values only, so that a worker thread can write it.
+/// What every export shows: values only, so that a worker thread can write it.
 struct DiagramSheet {
     ClusterPlan plan;
     const ProductProfile *profile = nullptr;
@@ -23,12 +20,6 @@ struct DiagramSheet {
     QFont font;
     QString origin = {}; ///< as in SvgTitle
 };
-
-/// Paints title and drawing in the light colours, in units of kDiagramPageSize.
-void paintSheet(QPainter &painter, const DiagramSheet &sheet);
-
-/// A4 landscape without margins: the sheet has its own.
-QPageLayout sheetLayout();
 
 /// The sheet as a file of that format. SVG and PNG are the same bytes for the same sheet. A report
 /// reads what was written into the homes: not for the GUI thread.

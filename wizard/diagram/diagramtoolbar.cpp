@@ -46,7 +46,7 @@ DiagramToolBar::DiagramToolBar(DiagramView &view)
     m_progress->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(m_progress, 1);
     addTabs();
-    setWithWords({m_print, m_export, m_testAll});
+    setWithWords({m_export, m_testAll});
     connect(&view, &DiagramView::zoomChanged, this, &DiagramToolBar::showZoom);
     showZoom();
 }
@@ -81,7 +81,6 @@ void DiagramToolBar::showProgress(const QString &text, bool busy)
     if (!busy)
         announce(*m_progress, text);
     m_export->setEnabled(!busy);
-    m_print->setEnabled(!busy);
 }
 
 QToolButton *DiagramToolBar::addButton(const QString &iconName, const QString &text,
@@ -130,7 +129,6 @@ void DiagramToolBar::addZoom()
 void DiagramToolBar::addExport()
 {
     m_export = addButton(u"export"_s, tr("&Export..."), u"topologyExportButton"_s);
-    m_print = addButton(u"print"_s, tr("&Print..."), u"topologyPrintButton"_s);
     auto *menu = new QMenu(this);
     menu->setObjectName(u"topologyExportMenu"_s);
     const auto add = [this, menu](const QString &text, const QString &name, ExportFormat format) {
@@ -139,13 +137,10 @@ void DiagramToolBar::addExport()
     };
     add(tr("&SVG, for web pages and editors..."), u"svg"_s, ExportFormat::Svg);
     add(tr("&PNG, for documents and mail..."), u"png"_s, ExportFormat::Png);
-    add(tr("P&DF, for paper..."), u"pdf"_s, ExportFormat::Pdf);
     add(tr("PNG in &16:9, for a presentation..."), u"slide"_s, ExportFormat::Slide);
     menu->addSection(tr("Includes all nodes and databases"));
     add(tr("&Report as HTML..."), u"report-html"_s, ExportFormat::HtmlReport);
-    add(tr("R&eport as PDF..."), u"report-pdf"_s, ExportFormat::PdfReport);
     connect(m_export, &QToolButton::clicked, menu, [this, menu] { popUpBelow(menu, m_export); });
-    connect(m_print, &QToolButton::clicked, this, &DiagramToolBar::printRequested);
 }
 
 void DiagramToolBar::addTabs()

@@ -10,7 +10,7 @@ namespace das {
 class DiagramView;
 class ElidedLabel;
 
-/// The row above the drawing: zoom, export, print, and the tabs Drawing and Table.
+/// The row above the drawing: zoom, export, and the tabs Drawing and Table.
 class DiagramToolBar : public ToolRow {
     Q_OBJECT
 
@@ -28,7 +28,6 @@ public:
 signals:
     void testAllRequested();
     void exportRequested(das::ExportFormat format);
-    void printRequested();
     void viewChosen(int view); ///< 0: the drawing, 1: the table
 
 private:
@@ -45,7 +44,6 @@ private:
     QToolButton *m_zoom = nullptr;
     QToolButton *m_zoomIn = nullptr;
     QToolButton *m_export = nullptr;
-    QToolButton *m_print = nullptr;
     ElidedLabel *m_progress;
     bool m_isTesting = false;
 };

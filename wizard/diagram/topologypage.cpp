@@ -2,7 +2,6 @@
 
 #include "connections/connectionrows.h"
 #include "connections/connectionstatus.h"
-#include "diagram/diagramprint.h"
 #include "diagram/diagramscene.h"
 #include "diagram/diagramtoolbar.h"
 #include "diagram/diagramview.h"
@@ -74,7 +73,6 @@ TopologyPage::TopologyPage(PlanSession &session)
     connect(m_tools, &DiagramToolBar::testAllRequested, this, &TopologyPage::testOrStop);
     connect(m_tools, &DiagramToolBar::viewChosen, m_views, &QStackedWidget::setCurrentIndex);
     connect(m_tools, &DiagramToolBar::exportRequested, this, &TopologyPage::exportTo);
-    connect(m_tools, &DiagramToolBar::printRequested, this, &TopologyPage::print);
     connect(&m_tests, &ConnectionTests::changed, this, [this] {
         if (isVisible())
             reload();
@@ -100,7 +98,7 @@ QString TopologyPage::helpText() const
               "below. To change its values, press Enter or double-click. Arrow keys move between "
               "boxes, Ctrl+wheel zooms, F fits the drawing to the window. The Table tab shows the "
               "same data as text. Test all tests the connections to all services and changes "
-              "nothing. Export creates an SVG, PNG or PDF file.");
+              "nothing. Export creates an SVG or PNG picture, or an HTML report.");
 }
 
 void TopologyPage::testConnections()
@@ -304,43 +302,34 @@ DiagramSheet TopologyPage::sheet() const
     return {plan(), session().profile(), notes, QApplication::font(), origin};
 }
 
-void TopologyPage::print()
-{
-    askToPrint(window(), sheet(), [this](const std::function<Result<>()> &job) {
-        run(job, tr("Printing"), tr("Sent to the printer"), tr("The drawing cannot be printed"));
-    });
-}
-
 void TopologyPage::exportTo(ExportFormat format)
 {
-    const bool isReport = format == ExportFormat::HtmlReport || format == ExportFormat::PdfReport;
+    const bool isReport = format == ExportFormat::HtmlReport;
     const QString suffix = suffixOf(format);
     const auto write = [this, format, content = sheet()](const QString &path) {
-        const QString name = QFileInfo(path).fileName();
-        const auto job = [format, content, path] {
-            return writeFile(path, exported(format, content), kPublicFile);
-        };
-        run(job, tr("Exporting"), tr("Exported as %1").arg(name),
-            tr("%1 cannot be written").arg(name));
+        writeExport(format, content, path);
     };
     dialogs().saveFile(isReport ? tr("Export report") : tr("Export drawing"),
                        tr("%1 file (*.%2)").arg(suffix.toUpper(), suffix), u"drawings"_s,
                        session().name() + u'.' + suffix, write);
 }
 
-void TopologyPage::run(const std::function<Result<>()> &job, const QString &running,
-                       const QString &done, const QString &failed)
+void TopologyPage::writeExport(ExportFormat format, const DiagramSheet &content,
+                               const QString &path)
 {
-    m_tools->showProgress(running, true);
+    const QString name = QFileInfo(path).fileName();
+    m_tools->showProgress(tr("Exporting"), true);
     auto *watcher = new QFutureWatcher<Result<>>(this);
-    connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, done, failed] {
+    connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, name] {
         watcher->deleteLater();
         const Result<> result = watcher->result();
-        m_tools->showProgress(result ? done : QString(), false);
+        m_tools->showProgress(result ? tr("Exported as %1").arg(name) : QString(), false);
         if (!result)
-            dialogs().showError(failed, result.error());
+            dialogs().showError(tr("%1 cannot be written").arg(name), result.error());
     });
-    watcher->setFuture(QtConcurrent::run(job));
+    watcher->setFuture(QtConcurrent::run([format, content, path] {
+        return writeFile(path, exported(format, content), kPublicFile);
+    }));
 }
 
 } // namespace das

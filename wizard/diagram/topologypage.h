@@ -50,12 +50,10 @@ private:
     QString portsOf(const TopologyRow &row) const;
 
     DiagramSheet sheet() const;
-    void print();
     /// Asks for a file and writes it, or nothing of it, in a thread of its own.
     void exportTo(ExportFormat format);
-    /// Runs the job in a worker thread.
-    void run(const std::function<Result<>()> &job, const QString &running, const QString &done,
-             const QString &failed);
+    /// Writes the file in a worker thread, and shows the progress in the tool bar.
+    void writeExport(ExportFormat format, const DiagramSheet &content, const QString &path);
 
     ConnectionTests &m_tests;
     DiagramView *m_view;

@@ -1,7 +1,6 @@
 #include "runbook/runbookpage.h"
 
 #include "change/computechanges.h"
-#include "diagram/printing.h"
 #include "export/runbook.h"
 #include "runbook/commandblock.h"
 #include "runbook/steprow.h"
@@ -12,9 +11,7 @@
 #include "widgets/panel.h"
 #include "widgets/secondarylabel.h"
 
-#include <QPagedPaintDevice>
 #include <QPushButton>
-#include <QTextDocument>
 #include <QVBoxLayout>
 
 namespace das {
@@ -45,8 +42,6 @@ RunbookPage::RunbookPage(PlanSession &session)
     QPushButton *copy = addHeaderButton(u"copy"_s, tr("Copy &runbook"), u"copyRunbookButton"_s);
     copy->setAccessibleName(tr("Copy the whole runbook"));
     connect(copy, &QPushButton::clicked, this, [this, copy] { copyAndSay(runbookText(), copy); });
-    connect(addHeaderButton(u"print"_s, tr("&Print..."), u"printRunbookButton"_s),
-            &QPushButton::clicked, this, &RunbookPage::print);
     connect(addHeaderButton(u"save"_s, tr("&Save as..."), u"saveRunbookButton"_s),
             &QPushButton::clicked, this, &RunbookPage::save);
     m_place->addStretch(1);
@@ -83,7 +78,7 @@ void RunbookPage::load(const ClusterPlan &plan)
 {
     const ProductProfile *profile = session().profile();
     const bool isReady = profile != nullptr && !plan.nodes.isEmpty();
-    for (const auto *name : {"copyRunbookButton", "printRunbookButton", "saveRunbookButton"})
+    for (const auto *name : {"copyRunbookButton", "saveRunbookButton"})
         findChild<QPushButton *>(QLatin1StringView(name))->setEnabled(isReady);
     const QList<RunbookStep> steps =
         isReady ? runbookSteps(*profile, plan, launcherChanges(*profile, plan))
@@ -179,18 +174,6 @@ QString RunbookPage::runbookText() const
     const ProductProfile *profile = session().profile();
     return profile == nullptr ? QString()
                               : runbook(*profile, plan(), launcherChanges(*profile, plan()));
-}
-
-void RunbookPage::print()
-{
-    if (!printing())
-        return dialogs().showText(printing().error().text(), {});
-    (*printing())
-        ->ask(this, {}, {}, [text = runbookText()](const auto &printer, const QString & /*name*/) {
-            QTextDocument document;
-            document.setMarkdown(text);
-            document.print(printer.get());
-        });
 }
 
 void RunbookPage::save()

@@ -12,7 +12,7 @@ class Panel;
 class StepRow;
 
 /// From the bundles to a running cluster: the steps of the runbook with their commands, to be
-/// ticked off, and the runbook itself, to be copied, printed or saved.
+/// ticked off, and the runbook itself, to be copied or saved.
 class RunbookPage : public PlanPage {
     Q_OBJECT
 
@@ -34,7 +34,6 @@ private:
     void remember() const;
     QWidget *nothingYet();
     QString runbookText() const;
-    void print();
     void save();
 
     QVBoxLayout *m_place;       ///< of what is shown
