@@ -37,8 +37,6 @@ target_link_libraries(das-setup PRIVATE das_cli das_options)
 add_executable(das-setup-wizard main.cpp)
 target_link_libraries(das-setup-wizard PRIVATE das_wizard das_resources das_options)
 target_compile_definitions(das-setup-wizard PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
-set_target_properties(das-setup-wizard PROPERTIES WIN32_EXECUTABLE ON MACOSX_BUNDLE ON)
 
 install(TARGETS das-setup RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT das-setup)
-install(TARGETS das-setup-wizard COMPONENT das-setup-wizard RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR}
-        BUNDLE DESTINATION .)
+install(TARGETS das-setup-wizard RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT das-setup-wizard)

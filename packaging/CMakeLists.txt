@@ -2,48 +2,40 @@
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # what is not packed need not be built
 set(desktop ${CMAKE_CURRENT_SOURCE_DIR}/desktop)
 
-if(UNIX AND NOT APPLE)
-    # They use the libraries of the system.
-    set_target_properties(das-setup das-setup-wizard PROPERTIES INSTALL_RPATH "")
+# The programs use the libraries of the system.
+set_target_properties(das-setup das-setup-wizard PROPERTIES INSTALL_RPATH "")
 
-    # das_install_gz(FOLDER COMPONENT FILE...): compressed, without name and time.
-    function(das_install_gz folder component)
-        foreach(file IN LISTS ARGN)
-            get_filename_component(name ${file} NAME)
-            set(packed ${CMAKE_CURRENT_BINARY_DIR}/${component}/${name}.gz)
-            install(CODE "
-                file(MAKE_DIRECTORY [[${CMAKE_CURRENT_BINARY_DIR}/${component}]])
-                execute_process(COMMAND gzip -9nc INPUT_FILE [[${file}]] OUTPUT_FILE [[${packed}]] COMMAND_ERROR_IS_FATAL ANY)"
-                COMPONENT ${component})
-            install(FILES ${packed} DESTINATION ${folder} COMPONENT ${component})
-        endforeach()
-    endfunction()
-
-    foreach(program das-setup das-setup-wizard)
-        install(FILES debian/copyright DESTINATION share/doc/${program} COMPONENT ${program})
-        das_install_gz(share/doc/${program} ${program} ${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog)
-        das_install_gz(share/man/man1 ${program} ${CMAKE_CURRENT_SOURCE_DIR}/man/${program}.1)
-        install(FILES completion/${program} DESTINATION share/bash-completion/completions COMPONENT ${program})
-        install(FILES completion/_${program} DESTINATION share/zsh/vendor-completions COMPONENT ${program})
-        install(FILES completion/${program}.fish DESTINATION share/fish/vendor_completions.d COMPONENT ${program})
+# das_install_gz(FOLDER COMPONENT FILE...): compressed, without name and time.
+function(das_install_gz folder component)
+    foreach(file IN LISTS ARGN)
+        get_filename_component(name ${file} NAME)
+        set(packed ${CMAKE_CURRENT_BINARY_DIR}/${component}/${name}.gz)
+        install(CODE "
+            file(MAKE_DIRECTORY [[${CMAKE_CURRENT_BINARY_DIR}/${component}]])
+            execute_process(COMMAND gzip -9nc INPUT_FILE [[${file}]] OUTPUT_FILE [[${packed}]] COMMAND_ERROR_IS_FATAL ANY)"
+            COMPONENT ${component})
+        install(FILES ${packed} DESTINATION ${folder} COMPONENT ${component})
     endforeach()
+endfunction()
 
-    install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/guide DESTINATION share/doc/das-setup COMPONENT das-setup)
+foreach(program das-setup das-setup-wizard)
+    install(FILES debian/copyright DESTINATION share/doc/${program} COMPONENT ${program})
+    das_install_gz(share/doc/${program} ${program} ${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog)
+    das_install_gz(share/man/man1 ${program} ${CMAKE_CURRENT_SOURCE_DIR}/man/${program}.1)
+    install(FILES completion/${program} DESTINATION share/bash-completion/completions COMPONENT ${program})
+    install(FILES completion/_${program} DESTINATION share/zsh/vendor-completions COMPONENT ${program})
+    install(FILES completion/${program}.fish DESTINATION share/fish/vendor_completions.d COMPONENT ${program})
+endforeach()
 
-    install(FILES ${desktop}/das-setup-wizard.desktop DESTINATION share/applications COMPONENT das-setup-wizard)
-    install(FILES ${desktop}/io.github.das_setup.wizard.metainfo.xml DESTINATION share/metainfo COMPONENT das-setup-wizard)
-    install(FILES ${desktop}/das-setup-wizard.xml DESTINATION share/mime/packages COMPONENT das-setup-wizard)
-    install(FILES ${PROJECT_SOURCE_DIR}/resources/appicon/das-setup-wizard.svg
-            DESTINATION share/icons/hicolor/scalable/apps COMPONENT das-setup-wizard)
-    install(FILES ${desktop}/das-setup-wizard-symbolic.svg
-            DESTINATION share/icons/hicolor/symbolic/apps COMPONENT das-setup-wizard)
-endif()
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/guide DESTINATION share/doc/das-setup COMPONENT das-setup)
 
-if(WIN32 OR APPLE)
-    # Elsewhere the system has Qt.
-    qt_generate_deploy_app_script(TARGET das-setup-wizard FILENAME_VARIABLE deployment)
-    install(SCRIPT ${deployment} COMPONENT das-setup-wizard)
-endif()
+install(FILES ${desktop}/das-setup-wizard.desktop DESTINATION share/applications COMPONENT das-setup-wizard)
+install(FILES ${desktop}/io.github.das_setup.wizard.metainfo.xml DESTINATION share/metainfo COMPONENT das-setup-wizard)
+install(FILES ${desktop}/das-setup-wizard.xml DESTINATION share/mime/packages COMPONENT das-setup-wizard)
+install(FILES ${PROJECT_SOURCE_DIR}/resources/appicon/das-setup-wizard.svg
+        DESTINATION share/icons/hicolor/scalable/apps COMPONENT das-setup-wizard)
+install(FILES ${desktop}/das-setup-wizard-symbolic.svg
+        DESTINATION share/icons/hicolor/symbolic/apps COMPONENT das-setup-wizard)
 
 set(CPACK_PACKAGE_VENDOR "The DAS Setup authors")
 set(CPACK_PACKAGE_CONTACT "DAS Setup maintainers <maintainers@das-setup.example>")
@@ -55,49 +47,33 @@ set(CPACK_VERBATIM_VARIABLES ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
     OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 
-# Neither of the next two was ever built: they are a start for whoever has the system.
-if(WIN32)
-    set(CPACK_GENERATOR NSIS)
-    set(CPACK_PACKAGE_INSTALL_DIRECTORY "DAS Setup")
-    set(CPACK_PACKAGE_EXECUTABLES das-setup-wizard "DAS Setup")
-    set(CPACK_NSIS_MODIFY_PATH ON)
-    set(CPACK_NSIS_EXTRA_INSTALL_COMMANDS [[
-        WriteRegStr HKLM 'Software\Classes\.dasplan' '' 'DasSetupPlan'
-        WriteRegStr HKLM 'Software\Classes\DasSetupPlan\shell\open\command' '' '"$INSTDIR\bin\das-setup-wizard.exe" "%1"']])
-    set(CPACK_NSIS_EXTRA_UNINSTALL_COMMANDS [[
-        DeleteRegKey HKLM 'Software\Classes\.dasplan'
-        DeleteRegKey HKLM 'Software\Classes\DasSetupPlan']])
-elseif(APPLE)
-    set(CPACK_GENERATOR DragNDrop)
-else()
-    set(CPACK_GENERATOR DEB)
-    set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
-    set(CPACK_DEB_COMPONENT_INSTALL ON)
-    set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-    set(CPACK_DEBIAN_PACKAGE_SECTION admin)
-    set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-    set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
-    set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
-    set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "set up clusters of WSO2 DAS and EI Analytics")
-    set(about
+set(CPACK_GENERATOR DEB)
+set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
+set(CPACK_DEB_COMPONENT_INSTALL ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SECTION admin)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
+set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "set up clusters of WSO2 DAS and EI Analytics")
+set(about
 "DAS Setup configures a cluster of WSO2 Data Analytics Server, or of the
 analytics of other WSO2 products. It checks the plan of the cluster, tests its
 connections, shows every line that will change, and deploys over SSH or
 creates a bundle for each node.")
 
-    set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
-    set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS "libqt6sql6-odbc, libqt6sql6-psql, tdsodbc") # for tests of SQL Server and PostgreSQL
-    set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, ansible-core, default-jre-headless, libsecret-1-0")
-    set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${about}
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS "libqt6sql6-odbc, libqt6sql6-psql, tdsodbc") # for tests of SQL Server and PostgreSQL
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, ansible-core, default-jre-headless, libsecret-1-0")
+set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${about}
 
 This package contains the command line, which needs no display.")
 
-    set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_NAME das-setup-wizard)
-    set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # the plugin is there
-    # The key ring is loaded when it is used; without the Wayland plugin Qt shows the window through Xwayland.
-    set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_RECOMMENDS "libsecret-1-0, qt6-translations-l10n, qt6-wayland")
-    set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${about}
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_NAME das-setup-wizard)
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # the plugin is there
+# The key ring is loaded when it is used; without the Wayland plugin Qt shows the window through Xwayland.
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_RECOMMENDS "libsecret-1-0, qt6-translations-l10n, qt6-wayland")
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${about}
 
 This package contains the wizard for the desktop.")
-endif()
 include(CPack)

@@ -9,7 +9,7 @@ export DAS_REQUIRE_SERVERS=1 # they are there now
 
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
-    shellcheck -x packaging/*.sh packaging/appimage/*.sh packaging/clean/*
+    shellcheck -x packaging/*.sh packaging/clean/*
     shellcheck -s bash packaging/completion/das-setup packaging/completion/das-setup-wizard
 }
 
