@@ -1,6 +1,5 @@
 #include "keyring/desktopkeyring.h"
 #include "look/desktoplook.h"
-#include "look/fontconfiguration.h"
 #include "page/planpage.h"
 #include "plan/secrets.h"
 #include "session/plansession.h"
@@ -104,7 +103,6 @@ int main(int argc, char *argv[])
 {
     // das-setup reads them; a file manager that is opened from here has no use for them.
     das::clearEnvironment();
-    const std::future<void> fonts = das::readFontConfiguration();
     const QApplication application(argc, argv);
     QApplication::setOrganizationName(u"das-setup"_s);
     QApplication::setApplicationName(u"das-setup-wizard"_s);
@@ -147,7 +145,6 @@ int main(int argc, char *argv[])
     else if (const das::Result<> opened = session.open(plan); !opened)
         return complain(opened.error().text(), ExitUsage);
     session.checkLater(); // the window comes first
-    fonts.wait();
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshots))
