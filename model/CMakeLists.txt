@@ -1,7 +1,6 @@
 find_package(pugixml REQUIRED)
 find_package(RapidJSON REQUIRED)
 find_package(yaml-cpp REQUIRED)
-pkg_check_modules(LIBGCRYPT REQUIRED IMPORTED_TARGET libgcrypt)
 
 set(sources
     support/fileio.cpp
@@ -192,7 +191,7 @@ set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 target_compile_options(das_verify PRIVATE $<$<CONFIG:Release>:-O2>)
 set_target_properties(das_verify PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
-target_link_libraries(das_support PRIVATE das_translations PkgConfig::LIBGCRYPT)
+target_link_libraries(das_support PRIVATE das_translations)
 target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
 target_link_libraries(das_verify PRIVATE Qt6::Xml)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
