@@ -79,7 +79,6 @@ add_library(das_wizard STATIC
     review/changetreemodel.cpp
     review/diffview.cpp
     review/plannedchanges.cpp
-    review/sharedtexts.cpp
     review/worddiff.cpp
     runbook/commandblock.cpp
     runbook/runbookpage.cpp

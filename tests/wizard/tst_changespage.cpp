@@ -16,7 +16,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QStringMatcher>
 #include <QTreeView>
 
 using namespace Qt::StringLiterals;
@@ -59,27 +58,6 @@ private slots:
         DiffView view;
         view.show({u"--- a/n/x\n+++ b/n/x\n@@ -1,2 +0,0 @@\n-a\n-b\n"_s, 0, 2});
         QCOMPARE(view.toPlainText(), u"Lines 1 to 2\na\nb"_s);
-    }
-
-    void sharedTextsComeBackAsTheyWere()
-    {
-        const auto members = [](int without) {
-            QString text;
-            for (int i = 0; i < 200; ++i)
-                text += i == without ? QString() : u"<member>\nhost%1\n</member>\n"_s.arg(i);
-            return text;
-        };
-        const QStringList texts{{}, u"</member>"_s, members(0), members(77), members(199), u"\n"_s};
-        SharedTexts shared;
-        for (const QString &text : texts)
-            shared.add(text);
-        for (int number = 0; number < texts.size(); ++number) {
-            QCOMPARE(shared.textOf(number), texts[number]);
-            QCOMPARE(shared.add(texts[number]), number);
-            QCOMPARE(shared.isOneLine(number), number < 2);
-        }
-        QCOMPARE(shared.textsWith(QStringMatcher(u"host77")),
-                 (QList<bool>{false, false, true, false, true, false}));
     }
 
     void wordsAreMarked_data()

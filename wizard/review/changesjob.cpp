@@ -14,8 +14,7 @@ namespace das {
 
 namespace {
 
-FilePreview filePreview(const FileChange &file, const FileDiff &masked, const FileDiff &shown,
-                        SharedTexts &texts)
+FilePreview filePreview(const FileChange &file, const FileDiff &masked, const FileDiff &shown)
 {
     FilePreview preview{.path = file.path,
                         .size = file.after.size(),
@@ -23,17 +22,17 @@ FilePreview filePreview(const FileChange &file, const FileDiff &masked, const Fi
                         .isBinary = file.isBinary,
                         .added = masked.added,
                         .removed = masked.removed,
-                        .masked = texts.add(masked.unified),
-                        .shown = texts.add(shown.unified),
+                        .masked = masked.unified,
+                        .shown = shown.unified,
                         .changes = {}};
     preview.changes.reserve(file.changes.size());
     for (const Change &change : file.changes)
         preview.changes.append({.editId = change.editId,
                                 .line = change.line,
                                 .secret = change.secret,
-                                .before = texts.add(change.before),
-                                .after = texts.add(change.after),
-                                .why = texts.add(change.why)});
+                                .before = change.before,
+                                .after = change.after,
+                                .why = change.why});
     return preview;
 }
 
@@ -55,8 +54,7 @@ NodeTask comparison(ClusterPreview &preview)
                 NodePreview &node = preview.nodes.emplaceBack();
                 node.nodeId = changes.nodeId;
                 for (qsizetype i = 0; i < masked.size(); ++i)
-                    node.files.append(
-                        filePreview(changes.files[i], masked[i], shown[i], preview.texts));
+                    node.files.append(filePreview(changes.files[i], masked[i], shown[i]));
             };
         };
 }

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "review/sharedtexts.h"
 #include "support/result.h"
 #include "work/clusterwork.h"
 
@@ -19,9 +18,9 @@ struct ChangePreview {
     QString editId;
     int line = 0; ///< in the new file
     bool secret = false;
-    SharedTexts::Text before = 0; ///< masked where secret
-    SharedTexts::Text after = 0;  ///< masked where secret
-    SharedTexts::Text why = 0;
+    QString before; ///< masked where secret
+    QString after;  ///< masked where secret
+    QString why;
 };
 
 /// One file of a node as the review shows it: of the file itself only what differs is kept.
@@ -30,10 +29,10 @@ struct FilePreview {
     qint64 size = 0; ///< of the new file
     bool isNew = false;
     bool isBinary = false;
-    int added = 0;                ///< lines
-    int removed = 0;              ///< lines
-    SharedTexts::Text masked = 0; ///< the unified diff
-    SharedTexts::Text shown = 0;  ///< the same with its passwords
+    int added = 0;   ///< lines
+    int removed = 0; ///< lines
+    QString masked;  ///< the unified diff
+    QString shown;   ///< the same with its passwords
     QList<ChangePreview> changes;
 };
 
@@ -44,7 +43,6 @@ struct NodePreview {
 
 struct ClusterPreview {
     QList<NodePreview> nodes;
-    SharedTexts texts;          ///< of all nodes
     qsizetype ownFiles = 0;     ///< in das-setup/ of each bundle
     qsizetype clusterFiles = 0; ///< in cluster/
     qsizetype files() const;

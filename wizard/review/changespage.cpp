@@ -344,8 +344,7 @@ void ChangesPage::showFile()
                                            : tr("This file is replaced. It is not text."));
     const int change = m_diff->currentChange();
     m_diff->show(
-        {m_changes.preview().texts.textOf(m_showPasswords->isChecked() ? file.shown : file.masked),
-         file.added, file.removed});
+        {m_showPasswords->isChecked() ? file.shown : file.masked, file.added, file.removed});
     if (sender() == m_showPasswords && change > 0)
         m_diff->setCurrentChange(change);
 }
@@ -364,8 +363,7 @@ void ChangesPage::copyDiff() const
         return;
     // always masked: a clipboard is no place for a password
     const ClusterPreview &preview = m_changes.preview();
-    QGuiApplication::clipboard()->setText(
-        preview.texts.textOf(preview.nodes[m_nodeIndex].files[m_fileIndex].masked));
+    QGuiApplication::clipboard()->setText(preview.nodes[m_nodeIndex].files[m_fileIndex].masked);
 }
 
 } // namespace das

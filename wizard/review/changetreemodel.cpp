@@ -3,7 +3,6 @@
 #include "look/icons.h"
 
 #include <QHash>
-#include <QStringMatcher>
 
 #include <algorithm>
 
@@ -36,11 +35,6 @@ QString linesText(const FilePreview &file)
 }
 
 } // namespace
-
-struct ChangeTreeModel::Wanted {
-    QStringMatcher text;
-    QList<bool> texts; ///< those of the preview that hold it
-};
 
 void ChangeTreeModel::show(const ClusterPreview &preview, Grouping grouping)
 {
@@ -77,10 +71,9 @@ QModelIndex ChangeTreeModel::indexOf(int node, int file) const
 
 void ChangeTreeModel::findRows()
 {
-    const QStringMatcher text(m_search, Qt::CaseInsensitive);
     m_found.below.clear();
     if (!m_search.isEmpty())
-        m_found.below = found(m_all.below, {text, m_preview.texts.textsWith(text)});
+        m_found.below = found(m_all.below);
     link(m_found);
 }
 
@@ -142,14 +135,13 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::rowsByFile() const
     return rows;
 }
 
-std::vector<ChangeTreeModel::Row> ChangeTreeModel::found(const std::vector<Row> &rows,
-                                                         const Wanted &wanted) const
+std::vector<ChangeTreeModel::Row> ChangeTreeModel::found(const std::vector<Row> &rows) const
 {
     std::vector<Row> left;
     for (const Row &row : rows) {
-        if (holds(row, wanted)) {
+        if (holds(row)) {
             left.push_back(row);
-        } else if (std::vector<Row> below = found(row.below, wanted); !below.empty()) {
+        } else if (std::vector<Row> below = found(row.below); !below.empty()) {
             Row &way = left.emplace_back(row);
             way.below = std::move(below);
         }
@@ -157,16 +149,18 @@ std::vector<ChangeTreeModel::Row> ChangeTreeModel::found(const std::vector<Row> 
     return left;
 }
 
-bool ChangeTreeModel::holds(const Row &row, const Wanted &wanted) const
+bool ChangeTreeModel::holds(const Row &row) const
 {
-    const auto isIn = [&wanted](const QString &place) { return wanted.text.indexIn(place) >= 0; };
+    const auto isIn = [this](const QString &place) {
+        return place.contains(m_search, Qt::CaseInsensitive);
+    };
     if (row.kind == Kind::Node)
         return isIn(nodeOf(row).nodeId);
     if (row.kind == Kind::File)
         return isIn(fileOf(row).path);
     const ChangePreview &change = changeOf(row);
-    return wanted.texts[change.after] || wanted.texts[change.before] || wanted.texts[change.why] ||
-           isIn(titleOf(row)) || std::ranges::any_of(row.nodeIds, isIn);
+    return isIn(change.after) || isIn(change.before) || isIn(change.why) || isIn(titleOf(row)) ||
+           std::ranges::any_of(row.nodeIds, isIn);
 }
 
 const ChangeTreeModel::Row &ChangeTreeModel::rowOf(const QModelIndex &index)
@@ -239,8 +233,7 @@ QString ChangeTreeModel::titleOf(const Row &row) const
         return fileOf(row).path.section(u'/', -1);
     const ChangePreview &change = changeOf(row);
     const QString name = nameOf(change.editId);
-    const QString value =
-        m_preview.texts.isOneLine(change.after) ? textOf(change.after) : QString();
+    const QString value = change.after.contains(u'\n') ? QString() : change.after;
     const bool isShown = !value.isEmpty() && !value.startsWith(u'<') && !change.secret;
     return isShown ? name + u": "_s + value : name;
 }
@@ -250,7 +243,7 @@ QString ChangeTreeModel::detailOf(const Row &row) const
     if (row.kind == Kind::Node)
         return {};
     if (row.kind == Kind::Change)
-        return textOf(changeOf(row).why);
+        return changeOf(row).why;
     const QString folder = fileOf(row).path.section(u'/', 0, -2);
     return folder.startsWith("repository/"_L1) ? folder.mid(11) : folder;
 }
@@ -274,9 +267,8 @@ QString ChangeTreeModel::toolTipOf(const Row &row) const
     const ChangePreview &change = changeOf(row);
     if (!row.nodeIds.isEmpty())
         return row.nodeIds.join(u", "_s);
-    const QString before = textOf(change.before);
-    return before.isEmpty() ? textOf(change.after)
-                            : tr("%1\nbefore: %2").arg(textOf(change.after), before);
+    return change.before.isEmpty() ? change.after
+                                   : tr("%1\nbefore: %2").arg(change.after, change.before);
 }
 
 } // namespace das

@@ -55,17 +55,14 @@ private:
     std::vector<Row> rowsByFile() const;
     void findRows();
     const Row &shown() const { return m_search.isEmpty() ? m_all : m_found; }
-    /// What is searched for.
-    struct Wanted;
-    std::vector<Row> found(const std::vector<Row> &rows, const Wanted &wanted) const;
-    bool holds(const Row &row, const Wanted &wanted) const;
+    std::vector<Row> found(const std::vector<Row> &rows) const;
+    bool holds(const Row &row) const;
     static void link(Row &row);
     static const Row &rowOf(const QModelIndex &index);
 
     const NodePreview &nodeOf(const Row &row) const { return m_preview.nodes[row.node]; }
     const FilePreview &fileOf(const Row &row) const { return nodeOf(row).files[row.file]; }
     const ChangePreview &changeOf(const Row &row) const { return fileOf(row).changes[row.change]; }
-    QString textOf(SharedTexts::Text text) const { return m_preview.texts.textOf(text); }
     QString titleOf(const Row &row) const;
     QString detailOf(const Row &row) const;
     QString countOf(const Row &row) const;
