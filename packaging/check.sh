@@ -24,8 +24,6 @@ cluster() {
     sh tests/realcluster/run.sh build/release/app/das-setup first_hour
 }
 
-startup() { cmake --build --preset release --target startup; }
-
 # Those of the guide can be made anew.
 pictures() {
     folder=$(mktemp -d)
@@ -93,7 +91,7 @@ if [ $# -gt 0 ]; then
     run "$@"
     exit
 fi
-run style startup
+run style
 # The next steps wait more than they work: the builds of later ones take what they leave.
 { build_with asan das_unit_tests && build_with asan das_fuzz; } >build/ahead.log 2>&1 &
 run pictures packages servers cluster slow

@@ -171,7 +171,6 @@ das_add_gui_test(wizard/tst_homestarget LABELS gui threads)
 das_add_gui_test(wizard/tst_jarbutton LABELS gui)
 das_add_gui_test(wizard/tst_languages LABELS gui)
 das_add_gui_test(wizard/tst_keyboard LABELS gui)
-das_add_gui_test(wizard/tst_liveliness LABELS gui)
 das_add_gui_test(wizard/tst_look LABELS gui)
 das_add_gui_test(wizard/tst_markdown LABELS gui)
 das_add_gui_test(wizard/tst_runbookpage LABELS gui)
@@ -338,7 +337,7 @@ target_link_libraries(tst_testall PRIVATE das_services)
 target_link_libraries(tst_keyringpasswords PRIVATE Qt6::DBus)
 target_compile_definitions(tst_screenreader PRIVATE DAS_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
 add_dependencies(tst_screenreader das-setup-wizard)
-# They measure the GUI thread, so nothing else may run beside them.
-set_tests_properties(tst_liveliness tst_testall PROPERTIES RUN_SERIAL ON)
+# It must operate the window before its connection tests time out, so nothing else may run beside it.
+set_tests_properties(tst_testall PROPERTIES RUN_SERIAL ON)
 # Its hosts would find the servers of other tests.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)

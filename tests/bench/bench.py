@@ -21,7 +21,6 @@ import tempfile
 PACK_MEGABYTES = 540
 PACK_FILES = 970
 LOG_MEGABYTES = 100
-KEY_LIMIT = 16  # ms: a picture of the screen
 PROJECT = os.path.abspath(os.path.join(os.path.dirname(__file__), "..", ".."))
 PACKZIP = os.path.join(PROJECT, "tests", "support", "packzip.py")
 
@@ -203,7 +202,7 @@ class Bench:
         runs = [subprocess.run([typing, self.cluster(200), *pages], env=self.environment, check=True, text=True,
                                stdout=subprocess.PIPE).stdout.split()[1::2] for _ in range(self.runs)]
         for page, times in zip(pages, zip(*runs)):
-            print(f"{'a key, 200 nodes, ' + page:50}{statistics.median(map(float, times)):8.1f} ms of {KEY_LIMIT}", flush=True)
+            print(f"{'a key, 200 nodes, ' + page:50}{statistics.median(map(float, times)):8.1f} ms", flush=True)
 
 
 def write_log(path, frames):

@@ -1,5 +1,5 @@
 #include "session/plansession.h"
-#include "support/stall.h"
+#include "stall.h"
 #include "window/pagetable.h"
 #include "window/setupwizard.h"
 

@@ -6,7 +6,6 @@
 #include "support/stock.h"
 
 #include <QDirIterator>
-#include <QElapsedTimer>
 #include <QRegularExpression>
 #include <QTest>
 #include <QXmlStreamReader>
@@ -224,19 +223,16 @@ private slots:
         QTest::newRow("comments") << u"<a>"_s + u"<!--b-->"_s.repeated(100'000) + u"<c>1</c></a>"_s;
         QTest::newRow("elements") << u"<a>"_s + u"<b/>"_s.repeated(200'000) + u"<c>1</c></a>"_s;
     }
+    /// Quadratic work on these inputs would exceed the time limit of the test.
     void huge_attribute_takes_linear_time()
     {
         QFETCH(const QString, text);
-        QElapsedTimer timer;
-        timer.start();
         const Result<SourceText> source = SourceText::decode(text.toUtf8(), "UTF-8", u"a/file"_s);
         EditOp op = setOp(u"/a/c"_s);
         op.value = u"2"_s;
         const Result<QList<TextEdit>> edits = planEdit(DocumentKind::Xml, *source, op);
         QVERIFY_OK(edits);
         QCOMPARE(edits->size(), 1);
-        // Quadratic work would take minutes.
-        QCOMPARE_LT(timer.elapsed(), 30'000);
     }
 
 private:

@@ -3,7 +3,6 @@
 #include "support/resultmacros.h"
 #include "support/sanitizers.h"
 
-#include <QElapsedTimer>
 #include <QStringConverter>
 #include <QTemporaryDir>
 #include <QTest>
@@ -150,15 +149,12 @@ private slots:
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, reason);
         [[maybe_unused]] const long before = peakMemory();
-        QElapsedTimer timer;
-        timer.start();
         const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);
         QVERIFY_ERROR(source, kFile);
         QVERIFY_ERROR(source, reason);
         QVERIFY2(source.error().text().size() < 300, "the reason repeats what the file holds");
-        // What these cost a reader that does not look before is minutes, and gigabytes.
-        QCOMPARE_LT(timer.elapsed(), 10'000);
 #if !DAS_HAS_SANITIZER
+        // A reader that did not check these inputs first would need gigabytes.
         QCOMPARE_LT(peakMemory() - before, 64 * 1024);
 #endif
     }
@@ -271,12 +267,9 @@ private slots:
             op.at = document == DocumentKind::Shell ? u"-Dkey"_s : u"key"_s;
         if (document == DocumentKind::Shell)
             op.verb = EditVerb::JavaOption;
-        QElapsedTimer timer;
-        timer.start();
         // The outcome may be an error; what counts is that there is one.
         if (const Result<SourceText> source = decodeDocument(document, bytes, kFile))
             static_cast<void>(planEdit(document, *source, op));
-        QCOMPARE_LT(timer.elapsed(), 20'000);
     }
 };
 

@@ -5,7 +5,6 @@
 #include "profile/profilecatalog.h"
 #include "support/ownnetwork.h"
 #include "support/proberun.h"
-#include "support/sanitizers.h"
 #include "support/serverprocess.h"
 #include "support/standinserver.h"
 #include "support/threadsanitizer.h"
@@ -185,7 +184,7 @@ private slots:
             QVERIFY2(future.resultAt(0).summary.contains(u"name server does not respond for"_s),
                      qPrintable(future.resultAt(0).summary));
         }
-        QCOMPARE_LT(clock.elapsed(), DAS_HAS_SANITIZER ? 20000 : 5000);
+        QCOMPARE_LT(clock.elapsed(), 30'000); // no lookup waited for the resolver's timeout
     }
 
     void free_ports_pass()

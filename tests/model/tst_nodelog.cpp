@@ -7,7 +7,6 @@
 
 #include <QDir>
 #include <QDirIterator>
-#include <QElapsedTimer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -352,10 +351,7 @@ private slots:
         log.close();
 
         [[maybe_unused]] const long before = peakMemory();
-        QElapsedTimer timer;
-        timer.start();
         const Result<LogFacts> facts = readLog(logFilesOf(log.fileName()));
-        qInfo("%lld ms", timer.elapsed());
         QVERIFY_OK(facts);
         QCOMPARE(facts->started.value, u"4"_s);
         QCOMPARE(facts->others.count, parts);

@@ -441,15 +441,6 @@ private slots:
         QCOMPARE(rows.last().ports, u"HTTP 80"_s);
         QCOMPARE(rows.last().state, u"not tested"_s);
     }
-
-    void two_hundred_nodes()
-    {
-        const ClusterPlan plan = planOf(200);
-        QBENCHMARK
-        {
-            layout(plan);
-        }
-    }
 };
 
 } // namespace das

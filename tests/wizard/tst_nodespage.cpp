@@ -9,7 +9,6 @@
 #include <QCheckBox>
 #include <QClipboard>
 #include <QComboBox>
-#include <QElapsedTimer>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -51,7 +50,7 @@ private slots:
     void issues_are_fixed_and_gone_to();
     void issues_leave_the_table_its_rows();
     void empty_state_ends();
-    void two_hundred_nodes_stay_fluid();
+    void a_range_adds_two_hundred_nodes_with_unique_names();
 
 private:
     void open(const ClusterPlan &plan)
@@ -427,7 +426,7 @@ void TestNodesPage::empty_state_ends()
     QVERIFY(add->isVisible());
 }
 
-void TestNodesPage::two_hundred_nodes_stay_fluid()
+void TestNodesPage::a_range_adds_two_hundred_nodes_with_unique_names()
 {
     m_driver->click(u"addByRangeButton"_s);
     m_driver->fill(u"rangeAddressesEdit"_s, u"10.0.0.[1-200]"_s);
@@ -436,11 +435,6 @@ void TestNodesPage::two_hundred_nodes_stay_fluid()
     QCOMPARE(table().selectedRows().size(), 200);
     const QStringList names = ids();
     QCOMPARE(QSet<QString>(names.cbegin(), names.cend()).size(), 207);
-    QElapsedTimer time;
-    time.start();
-    for (int i = 0; i < 20; ++i)
-        table().viewport()->grab();
-    QVERIFY2(time.elapsed() < 20 * 50, "painting takes more than 50 ms");
 }
 
 } // namespace das

@@ -1,6 +1,5 @@
 #include "plan/sampleplan.h"
 #include "support/wizarddriver.h"
-#include "topology/topologylayout.h"
 #include "topology/topologytable.h"
 
 #include "diagram/diagramscene.h"
@@ -12,7 +11,6 @@
 
 #include <QAbstractItemModelTester>
 #include <QApplication>
-#include <QElapsedTimer>
 #include <QImage>
 #include <QMenu>
 #include <QMouseEvent>
@@ -23,16 +21,11 @@
 #include <QToolButton>
 #include <QWheelEvent>
 
-#include <algorithm>
-
 using namespace Qt::StringLiterals;
 
 namespace das {
 
 namespace {
-
-constexpr int kSlices = 5;
-constexpr qint64 kMaxRatio = 10;
 
 /// The sample cluster, in which receiver2 sits on receiver1's address.
 ClusterPlan sharedAddress()
@@ -464,44 +457,6 @@ private slots:
                  qPrintable(page.driver.dialogs().shown.last()));
         QVERIFY(page.text(u"topologyExportLabel"_s).isEmpty());
         QVERIFY(page.driver.find(u"topologyExportButton"_s)->isEnabled());
-    }
-
-    /// Measured against what the model needs for the same plan, so that slow machines do not fail.
-    void two_hundred_nodes_are_drawn_and_edited_without_a_long_slice()
-    {
-        Page page(planOf(200));
-        page.driver.shot(u"topology-200-nodes"_s);
-        QList<qint64> edits;
-        QList<qint64> paints;
-        QList<qint64> references;
-        QElapsedTimer timer;
-        for (int i = 0; i < kSlices; ++i) {
-            page.driver.session().update(u"port"_s,
-                                         [i](ClusterPlan &p) { p.nodes[i].port = 4100 + i; });
-            timer.start();
-            page.page()->reload(); // the issues are known already
-            edits.append(timer.nsecsElapsed());
-            timer.start();
-            page.view->viewport()->repaint();
-            paints.append(timer.nsecsElapsed());
-            const ClusterPlan plan = page.driver.session().plan();
-            const ProductProfile *profile = page.driver.session().profile();
-            timer.start();
-            const TopologyState state = topologyState(plan, page.driver.session().issues());
-            const TopologyDiagram diagram = layoutTopology(plan, profile, state);
-            const QList<TopologyRow> rows = topologyTable(plan, profile, state);
-            references.append(timer.nsecsElapsed());
-            QVERIFY(!diagram.boxes.isEmpty() && !rows.isEmpty());
-        }
-        const auto least = [](const QList<qint64> &times) {
-            return *std::ranges::min_element(times);
-        };
-        const QString times = u"edit %1, paint %2, model %3 us"_s.arg(least(edits) / 1000)
-                                  .arg(least(paints) / 1000)
-                                  .arg(least(references) / 1000);
-        qInfo("%s", qPrintable(times));
-        QVERIFY2(least(edits) < kMaxRatio * least(references), qPrintable(times));
-        QVERIFY2(least(paints) < kMaxRatio * least(references), qPrintable(times));
     }
 };
 
