@@ -187,10 +187,6 @@ add_library(das_model INTERFACE) # all of them
 target_link_libraries(das_model INTERFACE ${below})
 set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 
-# It goes through every byte of large logs. GCC cannot use a header that was precompiled with other options.
-target_compile_options(das_verify PRIVATE $<$<CONFIG:Release>:-O2>)
-set_target_properties(das_verify PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-
 target_link_libraries(das_support PRIVATE das_translations)
 target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
 target_link_libraries(das_verify PRIVATE Qt6::Xml)
