@@ -62,28 +62,6 @@ if(DAS_FUZZ)
     target_compile_options(das_options INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 
-# Below the folder that CPack takes for one of public libraries.
-set(DAS_PLUGIN_DIR ${CMAKE_INSTALL_LIBDIR}/das-setup/plugins)
-
-# das_add_helper(PROGRAM TARGET): puts a plugin or a program where the programs look for it. PROGRAM is the one whose package has it.
-add_custom_target(das_plugins)
-function(das_add_helper program name)
-    set(folder ${PROJECT_BINARY_DIR}/${DAS_PLUGIN_DIR})
-    set_target_properties(${name} PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${folder} RUNTIME_OUTPUT_DIRECTORY ${folder})
-    set_target_properties(${name} PROPERTIES INSTALL_RPATH "") # it uses the libraries of the system
-    install(TARGETS ${name} DESTINATION ${DAS_PLUGIN_DIR} COMPONENT ${program})
-    add_dependencies(das_plugins ${name})
-endfunction()
-
-# das_add_plugin(PROGRAM NAME SOURCE LIBRARY): what the programs load when they first need it, since LIBRARY takes long to load.
-function(das_add_plugin program name source library)
-    add_library(${name} MODULE ${source})
-    target_link_libraries(${name} PRIVATE ${library} das_options)
-    target_link_options(${name} PRIVATE LINKER:--exclude-libs,ALL)
-    set_target_properties(${name} PROPERTIES AUTOMOC ON PREFIX "")
-    das_add_helper(${program} ${name})
-endfunction()
-
 add_subdirectory(resources)
 add_subdirectory(translations)
 add_subdirectory(model)

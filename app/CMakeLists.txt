@@ -29,7 +29,6 @@ target_include_directories(das_cli PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_cli PUBLIC das_probe das_keyring PRIVATE das_options CLI11::CLI11)
 target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli REUSE_FROM das_support)
-add_dependencies(das_cli das_plugins)
 
 add_executable(das-setup climain.cpp)
 target_link_libraries(das-setup PRIVATE das_cli das_options)

@@ -1,12 +1,12 @@
 find_package(pugixml REQUIRED)
 find_package(RapidJSON REQUIRED)
 find_package(yaml-cpp REQUIRED)
+pkg_check_modules(LIBZIP REQUIRED IMPORTED_TARGET libzip)
 
 set(sources
     support/fileio.cpp
     support/languages.cpp
     support/oneline.cpp
-    support/plugin.cpp
     support/posixfile.cpp
     support/process.cpp
     support/result.cpp
@@ -51,7 +51,6 @@ set(sources
     profile/profilereader.cpp
     profile/startline.cpp
     profile/strictxmlreader.cpp
-    pack/archives.cpp
     pack/jardownloads.cpp
     pack/jars.cpp
     pack/packproduct.cpp
@@ -61,6 +60,8 @@ set(sources
     pack/packsurvey.cpp
     pack/snapshot.cpp
     pack/packfiles.cpp
+    pack/ziparchive.cpp
+    pack/zippack.cpp
     home/home.cpp
     change/cipheraliases.cpp
     change/computechanges.cpp
@@ -129,6 +130,10 @@ set(sources
     export/stagedfolder.cpp
     export/vaultsteps.cpp
     export/wholepack.cpp
+    export/zipcopy.cpp
+    export/zipdirectory.cpp
+    export/zipentries.cpp
+    export/zipsplice.cpp
     export/zipwriter.cpp
     verify/clusterlinks.cpp
     verify/clustersummary.cpp
@@ -190,12 +195,11 @@ set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 target_link_libraries(das_support PRIVATE das_translations)
 target_link_libraries(das_profile PRIVATE das_resources Qt6::Xml)
 target_link_libraries(das_verify PRIVATE Qt6::Xml)
+target_link_libraries(das_pack PUBLIC PkgConfig::LIBZIP)
 target_link_libraries(das_change PRIVATE pugixml::pugixml)
 target_link_libraries(das_export PRIVATE yaml-cpp)
 target_link_libraries(das_rollout PRIVATE yaml-cpp)
 
-# As the programs, which are a folder beside it, find it: installed, too.
-set_source_files_properties(support/plugin.cpp PROPERTIES COMPILE_DEFINITIONS DAS_PLUGIN_FOLDER="../${DAS_PLUGIN_DIR}")
 if(DAS_SANITIZE MATCHES "undefined")
     # RapidJSON 1.1.0 adds to null pointers of empty stacks, and reads 0e40 with the leading zeros of 0.
     set_source_files_properties(plan/jsontree.cpp plan/planjsonwriter.cpp PROPERTIES
@@ -204,4 +208,3 @@ endif()
 
 add_subdirectory(keyring)
 add_subdirectory(probe)
-add_subdirectory(zip)

@@ -70,7 +70,7 @@ set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${about}
 This package contains the command line, which needs no display.")
 
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_NAME das-setup-wizard)
-set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # the plugin is there
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # it contains the helper programs
 # The key ring is loaded when it is used; without the Wayland plugin Qt shows the window through Xwayland.
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_RECOMMENDS "libsecret-1-0, qt6-translations-l10n, qt6-wayland")
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${about}

@@ -5,15 +5,14 @@ set -eu
 cd "$(dirname "$0")/.."
 
 # The packages are not for Debian's own archive, where a first upload answers a request. Their one Java class serves no
-# other program: it lies beside the plugins, in no jar.
+# other program: it lies beside das-sql, in no jar.
 lintian --allow-root --fail-on error,warning \
     --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode build/release/packages/*.deb
 
 # Control flow integrity needs start files that have it, which Debian lacks.
-hardening-check --nocfprotection build/release/app/das-setup build/release/app/das-setup-wizard \
-    build/release/lib/das-setup/plugins/*.so
+hardening-check --nocfprotection build/release/app/das-setup build/release/app/das-setup-wizard
 # Its one call that could be fortified reads one byte, which the compiler proves to fit.
-hardening-check --nocfprotection --nofortify build/release/lib/das-setup/plugins/das-sql
+hardening-check --nocfprotection --nofortify build/release/libexec/das-setup/das-sql
 
 version=$(dpkg-deb -f build/release/packages/das-setup_*.deb Version)
 for file in packaging/debian/changelog packaging/desktop/*.metainfo.xml; do

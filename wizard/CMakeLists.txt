@@ -151,7 +151,6 @@ add_library(das_wizard STATIC
 target_include_directories(das_wizard PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_wizard PUBLIC das_probe das_keyring Qt6::Widgets PRIVATE das_options das_resources
                       Qt6::Concurrent Qt6::Svg)
-add_dependencies(das_wizard das_plugins)
 target_precompile_headers(das_wizard PRIVATE
     <QApplication> <QBoxLayout> <QHash> <QLabel> <QList> <QPainter> <QString> <QStringList> <QWidget>
     <algorithm> <functional> <memory> <optional>)

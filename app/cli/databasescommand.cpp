@@ -4,8 +4,8 @@
 #include "export/databasesql.h"
 #include "plan/databases.h"
 #include "plan/databaseservers.h"
+#include "probe/databases/preparation.h"
 #include "probe/preparedatabases.h"
-#include "probe/proberunner.h"
 #include "support/text.h"
 
 namespace das {
@@ -13,21 +13,21 @@ namespace das {
 namespace {
 
 /// The passwords of the servers on which databases are made from here.
-QStringList passwordsToCreate(const ClusterPlan &plan, const Services &services)
+QStringList passwordsToCreate(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan);
-    for (const ClusterPlan &server : administeredServers(plan, services))
+    for (const ClusterPlan &server : administeredServers(plan))
         names.removeOne(passwordName(plan, server.connection()));
     return names;
 }
 
 /// A line for each database that is made from here: what became of it.
 void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
-                    const Services &services, const CommandContext &context)
+                    const CommandContext &context)
 {
     for (const DatabaseServer &server : databaseServers(plan)) {
         const DatabaseConnection &connection = server.plan.connection();
-        if (!services.makesDatabases(*connection.type) ||
+        if (!canCreateDatabases(*connection.type) ||
             !unsupportedScheme(server.plan, connection).isEmpty())
             continue;
         for (const PlannedDatabase &database : plannedDatabases(server.plan))
@@ -39,10 +39,9 @@ void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
 }
 
 /// The SQL for the other servers, and what their administrators do with it.
-void printForAdministrators(const ClusterWork &work, const Services &services,
-                            const CommandContext &context)
+void printForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
-    for (const ClusterPlan &server : administeredServers(work.plan, services)) {
+    for (const ClusterPlan &server : administeredServers(work.plan)) {
         const DatabaseConnection &connection = server.connection();
         const QString file = databasesFile(work.plan, connection);
         context.message(
@@ -57,23 +56,19 @@ void printForAdministrators(const ClusterWork &work, const Services &services,
 
 void createDatabases(ClusterWork &work, CommandContext &context)
 {
-    const Result<const Services *> &plugin = services();
-    if (!plugin)
-        return context.stop(ExitFailure, plugin.error());
-    if (!addSecrets(work, passwordsToCreate(work.plan, **plugin), context))
+    if (!addSecrets(work, passwordsToCreate(work.plan), context))
         return;
     const Result<PreparedDatabases> done =
         context.flag(u"--tables"_s)
             ? prepareDatabases(work)
-            : (*plugin)
-                  ->createDatabases({work.plan, work.profile, work.secrets}, kProbeBudget, {})
+            : createMissingDatabases({work.plan, work.profile, work.secrets})
                   .map([](const QStringList &created) {
                       return PreparedDatabases{created, {}};
                   });
     if (!done)
         return context.stop(ExitFailure, done.error());
-    printDatabases(work.plan, *done, **plugin, context);
-    printForAdministrators(work, **plugin, context);
+    printDatabases(work.plan, *done, context);
+    printForAdministrators(work, context);
 }
 
 void runDatabases(CommandContext &context)

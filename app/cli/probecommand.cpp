@@ -1,8 +1,8 @@
 #include "cli/commands.h"
 #include "cli/secretsource.h"
 #include "plan/databases.h"
+#include "probe/probecatalog.h"
 #include "probe/proberunner.h"
-#include "probe/services.h"
 #include "support/text.h"
 
 #include <QJsonObject>
@@ -40,10 +40,10 @@ QJsonObject objectOf(const ProbeReport &report)
 
 /// The names of --only, each of which is one of the catalog's. That of the databases once was
 /// "mysql".
-Result<QStringList> namesOf(const QString &only, const Services &services)
+Result<QStringList> namesOf(const QString &only)
 {
     QStringList known;
-    for (const Probe &probe : services.probes())
+    for (const Probe &probe : probeCatalog())
         known.append(probe.name);
     QStringList names;
     for (const QString &part : only.split(u',', Qt::SkipEmptyParts)) {
@@ -100,10 +100,7 @@ void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds budget,
 
 void runProbe(CommandContext &context)
 {
-    const Result<const Services *> &plugin = services();
-    if (!plugin)
-        return context.stop(ExitFailure, plugin.error());
-    const Result<QStringList> only = namesOf(context.text(u"--only"_s), **plugin);
+    const Result<QStringList> only = namesOf(context.text(u"--only"_s));
     if (!only)
         return context.stop(ExitUsage, only.error());
     const Result<std::chrono::milliseconds> budget = budgetOf(context.text(u"--timeout"_s));
@@ -112,7 +109,7 @@ void runProbe(CommandContext &context)
     std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
     if (!work || !addSecrets(*work, secretsNeeded(work->plan, *only), context))
         return;
-    runTasks((*plugin)->tasks({work->plan, work->profile, work->secrets}, *only), *budget, context);
+    runTasks(probeTasks({work->plan, work->profile, work->secrets}, *only), *budget, context);
 }
 
 } // namespace

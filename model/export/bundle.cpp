@@ -3,6 +3,7 @@
 #include "export/databasesql.h"
 #include "export/stagedfolder.h"
 #include "export/wholepack.h"
+#include "export/zipcopy.h"
 #include "export/zipwriter.h"
 #include "support/fileio.h"
 #include "support/text.h"
@@ -72,7 +73,7 @@ public:
         if (!zip)
             return tl::unexpected(zip.error());
         m_last = std::move(*zip);
-        return m_pack ? writeWholePack(*m_pack, m_last, path, isCancelled)
+        return m_pack ? copyZip(m_pack->zip, m_last, path, isCancelled)
                       : writeFile(path, m_last.bytes, kPrivateFile);
     }
 

@@ -1,6 +1,6 @@
 #include "export/wholepack.h"
 
-#include "pack/archives.h"
+#include "export/zipcopy.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -43,9 +43,7 @@ Result<WholePack> openWholePack(const QString &source)
 {
     if (const Result<> usable = checkIsNoFolder(source); !usable)
         return tl::unexpected(usable.error());
-    const Result<QString> topFolder =
-        archives().and_then([&](const Archives *all) { return all->topFolder(source); });
-    return topFolder.map([&](const QString &folder) {
+    return topFolderOf(source).map([&](const QString &folder) {
         return WholePack{source, folder, QFileInfo(source).size()};
     });
 }
@@ -74,19 +72,11 @@ Result<> checkEntries(const WholePack &pack, const CancelCheck &isCancelled)
     const QByteArray stamp = stampOf(pack.zip);
     if (!stamp.isEmpty() && readRegularFile(known) == stamp)
         return {};
-    Result<> checked =
-        archives().and_then([&](const Archives *all) { return all->check(pack.zip, isCancelled); });
+    Result<> checked = checkZip(pack.zip, isCancelled);
     if (checked && !isCancelled() &&
         cache.mkpath(u"."_s)) // without it, the pack is only checked again
         static_cast<void>(writeFile(known, stamp, kPublicFile));
     return checked;
-}
-
-Result<> writeWholePack(const WholePack &pack, const Zip &bundle, const QString &path,
-                        const CancelCheck &isCancelled)
-{
-    return archives().and_then(
-        [&](const Archives *all) { return all->copy(pack.zip, bundle, path, isCancelled); });
 }
 
 } // namespace das

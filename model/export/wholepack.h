@@ -1,8 +1,7 @@
 #pragma once
 
-#include "export/zipwriter.h"
 #include "support/longwork.h"
-#include "work/jobrun.h"
+#include "support/result.h"
 
 #include <QHash>
 
@@ -26,11 +25,5 @@ Result<> checkUnchanged(const WholePack &pack, const QHash<QString, QByteArray> 
 /// Whether no entry of the pack is damaged. That takes as long as unpacking it, so the pack that
 /// was last found sound is not read again while it stays as it is.
 Result<> checkEntries(const WholePack &pack, const CancelCheck &isCancelled);
-
-/// Writes the pack with the files of `bundle` in place of those of the same path, or beside them,
-/// to `path`: a new file that only its owner may read. All else is copied compressed as it is.
-/// On failure nothing stays.
-Result<> writeWholePack(const WholePack &pack, const Zip &bundle, const QString &path,
-                        const CancelCheck &isCancelled);
 
 } // namespace das

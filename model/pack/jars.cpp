@@ -1,6 +1,6 @@
 #include "pack/jars.h"
 
-#include "pack/archives.h"
+#include "pack/zippack.h"
 #include "plan/clusterplan.h"
 
 #include <QDir>
@@ -156,12 +156,9 @@ JarSurvey surveyJar(const QString &path)
     JarSurvey jar = jarNamed(path);
     if (path.isEmpty())
         return jar;
-    const auto manifest =
-        archives()
-            .and_then([&path](const Archives *all) { return all->openPack(path); })
-            .and_then([](const std::unique_ptr<PackSource> &pack) {
-                return pack->read(u"META-INF/MANIFEST.MF"_s);
-            });
+    const auto manifest = openZipPack(path).and_then([](const std::unique_ptr<PackSource> &pack) {
+        return pack->read(u"META-INF/MANIFEST.MF"_s);
+    });
     if (!manifest || !*manifest)
         return jar;
     jar.wasRead = true;

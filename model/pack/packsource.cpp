@@ -1,7 +1,7 @@
 #include "pack/packsource.h"
 
-#include "pack/archives.h"
 #include "pack/snapshot.h"
+#include "pack/zippack.h"
 #include "support/fileio.h"
 #include "support/text.h"
 
@@ -140,7 +140,7 @@ Result<std::unique_ptr<PackSource>> openPack(const QString &path)
         return openSnapshot(absolute).map([](Snapshot &&snapshot) -> std::unique_ptr<PackSource> {
             return std::make_unique<Snapshot>(std::move(snapshot));
         });
-    return archives().and_then([&](const Archives *all) { return all->openPack(absolute); });
+    return openZipPack(absolute);
 }
 
 std::unique_ptr<PackSource> samplePack()

@@ -275,7 +275,7 @@ const DatabaseType *databaseTypeOfJar(const QString &name)
 
 bool isMySql(const DatabaseType &type)
 {
-    return type.name == defaultDatabaseType().name; // plugins have a table of their own
+    return type.name == defaultDatabaseType().name;
 }
 
 void changeType(DatabaseConnection &connection, const DatabaseType &type)

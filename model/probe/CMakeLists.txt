@@ -1,26 +1,19 @@
-# What every program knows of probes.
-add_library(das_probe STATIC
-    preparedatabases.cpp
-    probe.cpp
-    proberunner.cpp
-    probescope.cpp
-    probestate.cpp
-    services.cpp
-)
-target_link_libraries(das_probe PUBLIC das_model PRIVATE das_options Qt6::Concurrent)
-target_precompile_headers(das_probe REUSE_FROM das_support)
-
-# Talks to the services.
 pkg_check_modules(LIBMARIADB REQUIRED IMPORTED_TARGET libmariadb)
 pkg_check_modules(LIBSVN_RA REQUIRED IMPORTED_TARGET libsvn_ra)
 add_subdirectory(hadoop/wire)
 
-add_library(das_services STATIC
+add_library(das_probe STATIC
     blocking.cpp
     clockdifference.cpp
+    helperpath.cpp
     hostaddress.cpp
+    preparedatabases.cpp
+    probe.cpp
     probecatalog.cpp
+    proberunner.cpp
+    probescope.cpp
     probesocket.cpp
+    probestate.cpp
     relay.cpp
     databases/databasecheck.cpp
     databases/databaseplaces.cpp
@@ -65,26 +58,31 @@ add_library(das_services STATIC
     svn/svnurl.cpp
 )
 # The pkg-config file of libsvn_subr names the development files of libraries that only it needs.
-target_link_libraries(das_services PUBLIC das_probe PRIVATE das_options das_wire das_zookeeper
-                      Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
-target_precompile_headers(das_services PRIVATE
+target_link_libraries(das_probe PUBLIC das_model PRIVATE das_options das_wire das_zookeeper
+                      Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
+target_precompile_headers(das_probe PRIVATE
     <QByteArray> <QCoreApplication> <QHash> <QList> <QString> <QStringList> <algorithm> <functional> <memory> <optional>)
 
-das_add_plugin(das-setup das-services servicesplugin.cpp das_services)
+# The helpers are installed in a private folder. The programs find it by a relative path, which is the same in the build tree.
+set(helper_install_dir ${CMAKE_INSTALL_LIBEXECDIR}/das-setup)
+file(RELATIVE_PATH helper_relative_dir ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBEXECDIR}/das-setup)
+cmake_path(SET helper_build_dir NORMALIZE ${PROJECT_BINARY_DIR}/app/${helper_relative_dir})
+set_source_files_properties(helperpath.cpp PROPERTIES COMPILE_DEFINITIONS DAS_HELPER_FOLDER="${helper_relative_dir}")
 
-# The helper program that the plugin starts for Qt SQL.
+# Runs Qt's SQL drivers in a separate process, which can be ended when a driver blocks.
 add_executable(das-sql sql/sqlmain.cpp)
 target_include_directories(das-sql PRIVATE ..)
 target_link_libraries(das-sql PRIVATE Qt6::Sql das_options)
-das_add_helper(das-setup das-sql)
+set_target_properties(das-sql PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${helper_build_dir} INSTALL_RPATH "")
+add_dependencies(das_probe das-sql)
+install(TARGETS das-sql DESTINATION ${helper_install_dir} COMPONENT das-setup)
 
 # Tries the plan's own JDBC driver where Java is found; without a JDK here that test is left out.
 find_package(Java 1.8 QUIET COMPONENTS Development)
 if(Java_FOUND)
-    set(folder ${PROJECT_BINARY_DIR}/${DAS_PLUGIN_DIR})
-    add_custom_command(OUTPUT ${folder}/DasSetupJdbc.class DEPENDS jdbc/DasSetupJdbc.java
-        COMMAND ${Java_JAVAC_EXECUTABLE} --release 8 -Xlint:-options -g:none -d ${folder} ${CMAKE_CURRENT_SOURCE_DIR}/jdbc/DasSetupJdbc.java)
-    add_custom_target(das_jdbc DEPENDS ${folder}/DasSetupJdbc.class)
-    add_dependencies(das_plugins das_jdbc)
-    install(FILES ${folder}/DasSetupJdbc.class DESTINATION ${DAS_PLUGIN_DIR} COMPONENT das-setup)
+    add_custom_command(OUTPUT ${helper_build_dir}/DasSetupJdbc.class DEPENDS jdbc/DasSetupJdbc.java
+        COMMAND ${Java_JAVAC_EXECUTABLE} --release 8 -Xlint:-options -g:none -d ${helper_build_dir} ${CMAKE_CURRENT_SOURCE_DIR}/jdbc/DasSetupJdbc.java)
+    add_custom_target(das_jdbc DEPENDS ${helper_build_dir}/DasSetupJdbc.class)
+    add_dependencies(das_probe das_jdbc)
+    install(FILES ${helper_build_dir}/DasSetupJdbc.class DESTINATION ${helper_install_dir} COMPONENT das-setup)
 endif()

@@ -3,7 +3,7 @@
 #include "export/databasescript.h"
 #include "export/databasesql.h"
 #include "plan/databaseservers.h"
-#include "probe/proberunner.h"
+#include "probe/databases/preparation.h"
 #include "support/text.h"
 
 namespace das {
@@ -39,11 +39,11 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
 
 } // namespace
 
-QList<ClusterPlan> administeredServers(const ClusterPlan &plan, const Services &services)
+QList<ClusterPlan> administeredServers(const ClusterPlan &plan)
 {
     QList<ClusterPlan> servers;
     for (const DatabaseServer &server : databaseServers(plan)) {
-        if (!services.makesDatabases(*server.plan.connection().type) &&
+        if (!canCreateDatabases(*server.plan.connection().type) &&
             !plannedDatabases(server.plan).isEmpty())
             servers.append(server.plan);
     }
@@ -52,19 +52,14 @@ QList<ClusterPlan> administeredServers(const ClusterPlan &plan, const Services &
 
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const CancelCheck &isCancelled)
 {
-    const Result<const Services *> &plugin = services();
-    if (!plugin)
-        return tl::unexpected(plugin.error());
     const Result<TableScripts> scripts = readTableScripts(work);
     if (!scripts)
         return tl::unexpected(scripts.error());
     const ProbeInput input{work.plan, work.profile, work.secrets};
-    const Result<QStringList> created =
-        (*plugin)->createDatabases(input, kProbeBudget, isCancelled);
+    const Result<QStringList> created = createMissingDatabases(input, kProbeBudget, isCancelled);
     if (!created)
         return tl::unexpected(created.error());
-    return (*plugin)
-        ->createTables(input, *scripts, isCancelled)
+    return createMissingTables(input, *scripts, isCancelled)
         .map([&created](const QStringList &filled) {
             return PreparedDatabases{*created, filled};
         });
@@ -76,8 +71,7 @@ RolloutPreparation databasePreparation(const ClusterWork &work)
         const Result<PreparedDatabases> done = prepareDatabases(work, isCancelled);
         if (!done)
             return tl::unexpected(done.error());
-        if (const QList<ClusterPlan> left = administeredServers(work.plan, **services());
-            !left.isEmpty())
+        if (const QList<ClusterPlan> left = administeredServers(work.plan); !left.isEmpty())
             return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
                                  "the bundles. Then deploy again without creating databases")
                             .arg(left.first().connection().type->title, kDatabasesScript));

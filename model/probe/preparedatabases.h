@@ -1,6 +1,5 @@
 #pragma once
 
-#include "probe/services.h"
 #include "rollout/rollout.h"
 #include "support/longwork.h"
 
@@ -14,7 +13,7 @@ struct PreparedDatabases {
 
 /// The servers of the plan that hold databases which their administrators make: the plan as each of
 /// them sees it.
-QList<ClusterPlan> administeredServers(const ClusterPlan &plan, const Services &services);
+QList<ClusterPlan> administeredServers(const ClusterPlan &plan);
 
 /// Creates what is missing of the plan's databases, and runs the scripts of the pack in those that
 /// have no tables: all that the servers want before their first start. What has tables is left

@@ -8,4 +8,4 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 
 add_executable(das_typing EXCLUDE_FROM_ALL typing.cpp)
 target_link_libraries(das_typing PRIVATE das_wizard das_resources das_options)
-set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # from where it finds plugins
+set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # from where it finds the helper programs

@@ -52,20 +52,19 @@ class TestProgram : public QObject {
     Q_OBJECT
 
 private slots:
-    void links_neither_gui_nor_what_only_services_need()
+    void links_neither_qt_gui_nor_qt_sql()
     {
         const Output libraries = run(u"ldd"_s, {kProgram});
         QCOMPARE(libraries.exitCode, 0);
         QVERIFY(libraries.out.contains("Qt6Core"));
-        for (const char *other :
-             {"Qt6Gui", "Qt6Widgets", "Qt6Network", "Qt6Sql", "svn", "mariadb", "zookeeper"})
+        for (const char *other : {"Qt6Gui", "Qt6Widgets", "Qt6Sql"})
             QVERIFY2(!libraries.out.contains(other), libraries.out.constData());
     }
 
     void a_helper_program_asks_databases()
     {
         QProcess process;
-        process.start(QFileInfo(kProgram).path() + u"/../lib/das-setup/plugins/das-sql"_s, {});
+        process.start(QFileInfo(kProgram).path() + u"/../libexec/das-setup/das-sql"_s, {});
         process.write("{\"driver\": \"QNONE\"}\n"); // the end of its input would end it
         QVERIFY(process.waitForFinished());
         QCOMPARE(process.readAllStandardOutput(), "{\"noDriver\":true}\n");
@@ -146,40 +145,6 @@ private slots:
         qunsetenv(kDatabasePasswordVariable);
         QCOMPARE(created.exitCode, 3);
         QVERIFY2(created.err.contains("127.0.0.1:1"), created.err.constData());
-    }
-
-    void plugin_that_is_missing_is_named()
-    {
-        const QTemporaryDir folder;
-        const QString alone = folder.filePath(u"bin/das-setup"_s);
-        QVERIFY(QDir(folder.path()).mkdir(u"bin"_s) && QFile::copy(kProgram, alone));
-        const auto missing = [&folder](const QString &name) {
-            return (QFileInfo(folder.path()).canonicalFilePath() + u"/lib/das-setup/plugins/"_s +
-                    name)
-                .toUtf8();
-        };
-        const Output probed = run(alone, {u"probe"_s, planOfNobodysServer(folder)});
-        QCOMPARE(probed.exitCode, 3);
-        QVERIFY2(probed.err.contains(missing(u"das-services"_s)), probed.err.constData());
-        const Output zipped = run(alone, {u"sample"_s, u"--out"_s, folder.filePath(u"sample"_s)});
-        QCOMPARE(zipped.exitCode, 3);
-        QVERIFY2(zipped.err.contains(missing(u"das-archives"_s)), zipped.err.constData());
-    }
-
-    void plugin_of_another_kind_is_refused()
-    {
-        const QTemporaryDir folder;
-        const QString plugins = folder.filePath(u"lib/das-setup/plugins/"_s);
-        const QString alone = folder.filePath(u"bin/das-setup"_s);
-        QVERIFY(QDir().mkpath(folder.filePath(u"bin"_s)) && QDir().mkpath(plugins));
-        QVERIFY(QFile::copy(kProgram, alone));
-        const QString services =
-            QFileInfo(kProgram).path() + u"/../lib/das-setup/plugins/das-services.so"_s;
-        QVERIFY(QFile::copy(services, plugins + u"das-archives.so"_s));
-        const Output zipped = run(alone, {u"sample"_s, u"--out"_s, folder.filePath(u"sample"_s)});
-        QCOMPARE(zipped.exitCode, 3);
-        QVERIFY2(zipped.err.contains("das-archives: belongs to another version"),
-                 zipped.err.constData());
     }
 };
 

@@ -1,8 +1,8 @@
 // Opens a zip as a pack and reads every entry.
+#include "export/zipdirectory.h"
 #include "fuzz.h"
-#include "zip/ziparchive.h"
-#include "zip/zipdirectory.h"
-#include "zip/zippack.h"
+#include "pack/ziparchive.h"
+#include "pack/zippack.h"
 
 #include <QFile>
 

@@ -1,7 +1,7 @@
 #include "connections/connectionrows.h"
 
+#include "probe/probecatalog.h"
 #include "probe/probestate.h"
-#include "probe/services.h"
 #include "support/text.h"
 
 #include <QJsonArray>
@@ -230,9 +230,7 @@ QString durationText(std::chrono::milliseconds time)
 
 QString probeTitle(const QString &probe)
 {
-    if (!services())
-        return probe;
-    const QList<Probe> &known = (*services())->probes();
+    const QList<Probe> &known = probeCatalog();
     const auto found = std::ranges::find(known, probe, &Probe::name);
     return found == known.end() ? probe : found->title;
 }

@@ -1,7 +1,7 @@
 #include "connections/connectiontests.h"
 
+#include "probe/probecatalog.h"
 #include "probe/probestate.h"
-#include "probe/services.h"
 #include "session/plansession.h"
 
 #include <algorithm>
@@ -68,9 +68,7 @@ ConnectionTests &ConnectionTests::of(PlanSession &session)
 ConnectionTests::ConnectionTests(PlanSession &session)
     : QObject(&session),
       m_session(session),
-      m_source([](const ProbeInput &input) {
-          return services() ? (*services())->tasks(input, {}) : QList<ProbeTask>();
-      })
+      m_source([](const ProbeInput &input) { return probeTasks(input); })
 {
     m_notice.setSingleShot(true);
     m_notice.setInterval(kNoticeInterval);

@@ -1,7 +1,6 @@
 #include "databases/databasecreation.h"
 
-#include "probe/proberunner.h"
-#include "probe/services.h"
+#include "probe/databases/preparation.h"
 #include "session/plansession.h"
 
 #include <QtConcurrentRun>
@@ -11,10 +10,8 @@ namespace das {
 DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_creator([](const ProbeInput &input, const CancelCheck &isCancelled) -> Result<QStringList> {
-          if (!services())
-              return tl::unexpected(services().error());
-          return (*services())->createDatabases(input, kProbeBudget, isCancelled);
+      m_creator([](const ProbeInput &input, const CancelCheck &isCancelled) {
+          return createMissingDatabases(input, kProbeBudget, isCancelled);
       })
 {
     connect(&m_watcher, &QFutureWatcherBase::finished, this,

@@ -3,7 +3,6 @@
 #include "connections/connectiontests.h"
 #include "deploy/homerestore.h"
 #include "deploy/rolloutmarker.h"
-#include "probe/services.h"
 #include "product/homewatch.h"
 #include "session/startplan.h"
 #include "widgets/fieldhelp.h"
@@ -216,8 +215,6 @@ void SetupWizard::connectPages()
     connect(m_pages, &WizardPages::allMade, this, [this] {
         setTabOrders(); // the first page is complete only now
         refresh();
-        if (!services())
-            m_dialogs->showText(services().error().text(), {});
         emit opened();
     });
     connect(this, &QWizard::currentIdChanged, this, &SetupWizard::pageEntered);

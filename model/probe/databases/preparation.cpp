@@ -81,13 +81,18 @@ Result<> fillOnServer(const ProbeInput &input, const TableScripts &scripts,
 
 } // namespace
 
+bool canCreateDatabases(const DatabaseType &type)
+{
+    return clientOf(type).create != nullptr;
+}
+
 Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds budget,
                                            const CancelCheck &isCancelled)
 {
     QStringList created;
     for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {
-        if (clientOf(*server.plan.connection().type).create == nullptr)
+        if (!canCreateDatabases(*server.plan.connection().type))
             continue;
         const Result<> done = createOnServer(server, budget, isCancelled, created);
         if (!done) {

@@ -1,13 +1,21 @@
 #pragma once
 
 #include "probe/proberunner.h"
-#include "probe/services.h"
 #include "support/longwork.h"
+#include "support/result.h"
 
 namespace das {
 
+/// The SQL scripts of a product pack that create tables, by their paths below the folder of the
+/// analytics server.
+using TableScripts = QHash<QString, QByteArray>;
+
+/// Returns whether DAS Setup can create databases on this type of server. On other servers, an
+/// administrator must create them.
+bool canCreateDatabases(const DatabaseType &type);
+
 /// Creates the databases of the plan that its servers do not have, and changes nothing else. Leaves
-/// out servers on which their administrators do it (Services::makesDatabases()).
+/// out servers on which their administrators do it (canCreateDatabases()).
 /// Returns the names of those that were created, in the order of plannedDatabases(); the others
 /// were there. Signs in as the plan's user with the password of `input`. Blocks within `budget` for
 /// each server, and ends soon after `isCancelled`, which is asked in other threads too, says true.

@@ -2,7 +2,7 @@
 
 #include "probe/blocking.h"
 #include "probe/databases/databaseplaces.h"
-#include "support/plugin.h"
+#include "probe/helperpath.h"
 #include "support/text.h"
 
 #include <QDir>
@@ -76,7 +76,7 @@ std::optional<CheckResult> jdbcVerdict(const ProbeRun &run, const ProbeInput &in
         server.port = relay;
     }
     const QString java = javaProgram();
-    const QFileInfo ours(pluginFile(u"DasSetupJdbc.class"_s));
+    const QFileInfo ours(helperPath(u"DasSetupJdbc.class"_s));
     const QFileInfo jar(server.driverJar);
     const QList<DatabasePlace> sources = sourcesOf(reachable, missing);
     if (java.isEmpty() || !ours.isFile() || !jar.isFile() || sources.isEmpty())

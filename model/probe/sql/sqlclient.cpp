@@ -1,7 +1,7 @@
 #include "probe/sql/sqlclient.h"
 
 #include "probe/blocking.h"
-#include "support/plugin.h"
+#include "probe/helperpath.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -67,7 +67,7 @@ Result<SqlReply> askBySql(const ProbeRun &run, const SqlRequest &request)
 {
     SqlReply reply;
     reply.answers.resize(request.sessions.size());
-    return askProgram(run, {pluginFile(u"das-sql"_s), {}, lineOf(request), plainEnvironment()},
+    return askProgram(run, {helperPath(u"das-sql"_s), {}, lineOf(request), plainEnvironment()},
                       [&reply](const QByteArray &line) {
                           take(QJsonDocument::fromJson(line).object(), reply);
                       })

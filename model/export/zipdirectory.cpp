@@ -1,4 +1,4 @@
-#include "zip/zipdirectory.h"
+#include "export/zipdirectory.h"
 
 #include <algorithm>
 

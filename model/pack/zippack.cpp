@@ -1,9 +1,9 @@
-#include "zip/zippack.h"
+#include "pack/zippack.h"
 
 #include "pack/packsource.h"
+#include "pack/ziparchive.h"
 #include "support/fileio.h"
 #include "support/text.h"
-#include "zip/ziparchive.h"
 
 #include <sys/stat.h>
 

@@ -1,8 +1,7 @@
 #pragma once
 
 #include "export/bundle.h"
-#include "export/zipwriter.h"
-#include "zip/ziparchive.h"
+#include "pack/ziparchive.h"
 
 namespace das {
 
@@ -19,8 +18,5 @@ Result<> replaceInZip(zip_t *archive, zip_uint64_t index, const BundleFile &file
 
 /// What libzip could not do with the file at `path`.
 tl::unexpected<Error> failInZip(zip_error_t *error, const QString &path = {});
-
-/// The bytes of zipOf().
-Result<QByteArray> zipBytes(const QList<BundleFile> &files, const Zip &last);
 
 } // namespace das

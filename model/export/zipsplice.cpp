@@ -1,9 +1,9 @@
-#include "zip/zipsplice.h"
+#include "export/zipsplice.h"
 
+#include "export/zipdirectory.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
 #include "support/text.h"
-#include "zip/zipdirectory.h"
 
 #include <QBuffer>
 #include <QFile>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "export/zipwriter.h"
+#include "pack/ziparchive.h"
 #include "support/longwork.h"
 #include "work/jobrun.h"
-#include "zip/ziparchive.h"
 
 namespace das {
 

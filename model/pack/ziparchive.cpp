@@ -1,4 +1,4 @@
-#include "zip/ziparchive.h"
+#include "pack/ziparchive.h"
 
 #include "pack/packsource.h"
 #include "support/text.h"

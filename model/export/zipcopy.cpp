@@ -1,10 +1,10 @@
-#include "zip/zipcopy.h"
+#include "export/zipcopy.h"
 
+#include "export/zipentries.h"
+#include "export/zipsplice.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
 #include "support/text.h"
-#include "zip/zipentries.h"
-#include "zip/zipsplice.h"
 
 #include <QFile>
 
