@@ -131,9 +131,7 @@ set(sources
     export/vaultsteps.cpp
     export/wholepack.cpp
     export/zipcopy.cpp
-    export/zipdirectory.cpp
     export/zipentries.cpp
-    export/zipsplice.cpp
     export/zipwriter.cpp
     verify/clusterlinks.cpp
     verify/clustersummary.cpp

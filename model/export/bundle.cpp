@@ -68,13 +68,14 @@ public:
     Result<> write(const NodePlan &node, const NodeChanges &changes, const QString &path,
                    const CancelCheck &isCancelled)
     {
-        const std::optional<QString> top = m_pack ? std::optional(m_pack->topFolder) : std::nullopt;
-        Result<Zip> zip = zipOf(m_bundles.of(node, changes, top), m_last);
+        if (m_pack)
+            return copyZip(m_pack->zip, m_bundles.of(node, changes, m_pack->topFolder), path,
+                           isCancelled);
+        Result<Zip> zip = zipOf(m_bundles.of(node, changes), m_last);
         if (!zip)
             return tl::unexpected(zip.error());
         m_last = std::move(*zip);
-        return m_pack ? copyZip(m_pack->zip, m_last, path, isCancelled)
-                      : writeFile(path, m_last.bytes, kPrivateFile);
+        return writeFile(path, m_last.bytes, kPrivateFile);
     }
 
 private:

@@ -1,13 +1,13 @@
 #include "export/zipcopy.h"
 
 #include "export/zipentries.h"
-#include "export/zipsplice.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
 #include "support/text.h"
 
 #include <QFile>
 
+#include <cerrno>
 #include <utility>
 
 namespace das {
@@ -22,27 +22,133 @@ int isUnwanted(zip_t * /*archive*/, void *isCancelled)
     return (*static_cast<const CancelCheck *>(isCancelled))() ? 1 : 0;
 }
 
-/// For an odd zip: libzip changes a copy of it, for which it writes every byte once more.
-Result<> changeCopy(const QString &path, const ZipIndex &index, const QList<BundleFile> &files,
-                    CancelCheck isCancelled)
+/// A libzip source that reads one open file and writes another one.
+///
+/// When an archive is closed, libzip writes all of it anew to the source that it was read from.
+/// This source redirects that output, so the original stays untouched and is copied only once.
+/// The copy must be unbuffered, so that each write reports its own failure.
+class CopyingSource {
+public:
+    CopyingSource(QFile &original, QFile &copy) : m_original(original), m_copy(copy)
+    {
+        zip_error_init(&m_error);
+    }
+    ~CopyingSource() { zip_error_fini(&m_error); }
+    Q_DISABLE_COPY_MOVE(CopyingSource)
+
+    /// Opens the original as an archive, which must not outlive this object.
+    Result<ZipArchive> open();
+
+private:
+    /// Carries out a command of libzip, as zip_source_function(3) specifies.
+    zip_int64_t execute(zip_source_cmd_t command, void *data, zip_uint64_t length);
+    zip_int64_t seek(QFile &file, void *arguments, zip_uint64_t length);
+    /// Returns `result`. If it is negative, records the libzip error `code` and errno.
+    zip_int64_t checked(qint64 result, int code);
+
+    QFile &m_original;
+    QFile &m_copy;
+    zip_error_t m_error{};
+};
+
+Result<ZipArchive> CopyingSource::open()
 {
-    ZipArchive archive(zip_open(QFile::encodeName(path).constData(), 0, nullptr));
+    const auto callback = [](void *self, void *data, zip_uint64_t length,
+                             zip_source_cmd_t command) {
+        return static_cast<CopyingSource *>(self)->execute(command, data, length);
+    };
+    ZipSource source(zip_source_function_create(callback, this, &m_error));
+    ZipArchive archive(source ? zip_open_from_source(source.get(), 0, &m_error) : nullptr);
     if (!archive)
-        return systemFailure(Text::tr("cannot be written"), path, errno);
+        return fail(Text::tr("cannot be read: %1").arg(reasonOf(&m_error)), m_original.fileName());
+    static_cast<void>(source.release()); // the archive owns it now
+    return archive;
+}
+
+zip_int64_t CopyingSource::execute(zip_source_cmd_t command, void *data, zip_uint64_t length)
+{
+    switch (command) {
+    case ZIP_SOURCE_SUPPORTS:
+        return ZIP_SOURCE_SUPPORTS_WRITABLE;
+    case ZIP_SOURCE_STAT: {
+        auto *status = static_cast<zip_stat_t *>(data);
+        status->size = zip_uint64_t(m_original.size());
+        status->valid |= ZIP_STAT_SIZE;
+        return sizeof(zip_stat_t);
+    }
+    case ZIP_SOURCE_READ:
+        return checked(m_original.read(static_cast<char *>(data), qint64(length)), ZIP_ER_READ);
+    case ZIP_SOURCE_SEEK:
+        return seek(m_original, data, length);
+    case ZIP_SOURCE_TELL:
+        return m_original.pos();
+    case ZIP_SOURCE_WRITE: {
+        const qint64 written = m_copy.write(static_cast<const char *>(data), qint64(length));
+        return checked(std::cmp_equal(written, length) ? written : -1, ZIP_ER_WRITE);
+    }
+    case ZIP_SOURCE_SEEK_WRITE:
+        return seek(m_copy, data, length);
+    case ZIP_SOURCE_TELL_WRITE:
+        return m_copy.pos();
+    case ZIP_SOURCE_ERROR:
+        return zip_error_to_data(&m_error, data, length);
+    default: // the owner of the files opens, closes and removes them
+        return 0;
+    }
+}
+
+zip_int64_t CopyingSource::seek(QFile &file, void *arguments, zip_uint64_t length)
+{
+    const zip_int64_t offset = zip_source_seek_compute_offset(
+        zip_uint64_t(file.pos()), zip_uint64_t(file.size()), arguments, length, &m_error);
+    return offset < 0 ? offset : checked(file.seek(offset) ? 0 : -1, ZIP_ER_SEEK);
+}
+
+zip_int64_t CopyingSource::checked(qint64 result, int code)
+{
+    if (result < 0)
+        zip_error_set(&m_error, code, errno);
+    return result;
+}
+
+/// Writes the zip `original` to `copy`, with `files` replaced or added.
+Result<> writeChangedCopy(QFile &original, QFile &copy, const QList<BundleFile> &files,
+                          CancelCheck isCancelled)
+{
+    CopyingSource source(original, copy);
+    Result<ZipArchive> opened = source.open();
+    if (!opened)
+        return tl::unexpected(opened.error());
+    zip_t *archive = opened->get();
+    const Result<ZipIndex> index = indexOf(archive, original.fileName());
+    if (!index)
+        return tl::unexpected(index.error());
     for (const BundleFile &file : files) {
-        const auto found = index.entries.constFind(file.path);
-        Result<> put = found == index.entries.constEnd()
-                           ? addToZip(archive.get(), index.root + file.path, file)
-                           : replaceInZip(archive.get(), *found, file);
+        const auto found = index->entries.constFind(file.path);
+        Result<> put = found == index->entries.constEnd()
+                           ? addToZip(archive, index->root + file.path, file)
+                           : replaceInZip(archive, *found, file);
         if (!put)
             return put;
     }
-    zip_register_cancel_callback_with_state(archive.get(), isUnwanted, nullptr, &isCancelled);
-    if (zip_close(archive.get()) != 0) // this is what writes
-        return fail(Text::tr("cannot be written: %1").arg(reasonOf(zip_get_error(archive.get()))),
-                    path);
-    static_cast<void>(archive.release()); // closing it freed it
-    return {};
+    zip_register_cancel_callback_with_state(archive, isUnwanted, nullptr, &isCancelled);
+    if (zip_close(archive) == 0) {            // this is what writes
+        static_cast<void>(opened->release()); // closing it freed it
+        return {};
+    }
+    zip_error_t *error = zip_get_error(archive);
+    switch (zip_error_code_zip(error)) {
+    case ZIP_ER_CANCELLED:
+        return fail(Text::tr("stopped; nothing was changed"));
+    case ZIP_ER_WRITE:
+        return systemFailure(Text::tr("cannot be written"), copy.fileName(),
+                             zip_error_code_system(error));
+    case ZIP_ER_READ:
+    case ZIP_ER_EOF:
+        return fail(Text::tr("cannot be read: %1").arg(reasonOf(error)), original.fileName());
+    default:
+        return fail(Text::tr("cannot be written: %1").arg(reasonOf(error)), copy.fileName());
+    }
 }
 
 } // namespace
@@ -80,27 +186,19 @@ Result<> checkZip(const QString &zip, const CancelCheck &isCancelled)
     return {};
 }
 
-Result<> copyZip(const QString &zip, const Zip &bundle, const QString &path,
+Result<> copyZip(const QString &zip, const QList<BundleFile> &files, const QString &path,
                  const CancelCheck &isCancelled)
 {
-    const Result<ZipArchive> archive = openZip(zip);
-    if (!archive)
-        return tl::unexpected(archive.error());
-    const Result<ZipIndex> index = indexOf(archive->get(), zip);
-    if (!index)
-        return tl::unexpected(index.error());
-    const Result<bool> isSpliced = spliceZip(zip, *index, bundle, path, isCancelled);
-    if (!isSpliced || *isSpliced)
-        return isSpliced.map([](bool /*is*/) {});
-    // The copy holds no password before it is closed to others; libzip keeps its mode.
-    if (QFile pack(zip); !pack.copy(path))
-        return fail(Text::tr("cannot be written: %1").arg(pack.errorString()), path);
-    const Result<> changed = QFile::setPermissions(path, kPrivateFile)
-                                 ? changeCopy(path, *index, bundle.files, isCancelled)
-                                 : systemFailure(Text::tr("cannot be written"), path, errno);
-    if (!changed)
-        QFile::remove(path);
-    return changed;
+    QFile original(zip);
+    if (!original.open(QIODevice::ReadOnly))
+        return fail(Text::tr("cannot be read: %1").arg(original.errorString()), zip);
+    QFile copy(path);
+    if (!copy.open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered, kPrivateFile))
+        return fail(Text::tr("cannot be written: %1").arg(copy.errorString()), path);
+    Result<> written = writeChangedCopy(original, copy, files, isCancelled);
+    if (!written)
+        copy.remove();
+    return written;
 }
 
 } // namespace das

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "export/zipwriter.h"
+#include "export/bundle.h"
 #include "support/longwork.h"
-#include "work/jobrun.h"
 
 namespace das {
 
@@ -13,10 +12,10 @@ Result<QString> topFolderOf(const QString &zip);
 /// along.
 Result<> checkZip(const QString &zip, const CancelCheck &isCancelled);
 
-/// Writes the pack's zip with the files of `bundle` in place of those of the same path, or beside
-/// them, to `path`: a new file that only its owner may read. All else is copied compressed as it
-/// is. On failure nothing stays.
-Result<> copyZip(const QString &zip, const Zip &bundle, const QString &path,
+/// Copies the pack's zip to `path`, a new file that only its owner may read. Each of `files`
+/// replaces the entry with the same path, or is added. All other entries are copied without
+/// recompressing them. If writing fails or is cancelled, the new file is removed.
+Result<> copyZip(const QString &zip, const QList<BundleFile> &files, const QString &path,
                  const CancelCheck &isCancelled);
 
 } // namespace das

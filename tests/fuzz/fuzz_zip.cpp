@@ -1,10 +1,7 @@
 // Opens a zip as a pack and reads every entry.
-#include "export/zipdirectory.h"
 #include "fuzz.h"
 #include "pack/ziparchive.h"
 #include "pack/zippack.h"
-
-#include <QFile>
 
 #include <sys/mman.h>
 #include <unistd.h>
@@ -47,14 +44,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     fuzz::require(archive.has_value(), u"a zip can be opened twice"_s);
     const Result<ZipIndex> index = indexOf(archive->get(), file.path());
     fuzz::require(index.has_value(), u"a zip's entries can be listed twice"_s);
-    QFile raw(file.path());
-    fuzz::require(raw.open(QIODevice::ReadOnly), u"a zip can be read as a file"_s);
-    if (const auto directory = directoryOf(raw)) {
-        for (const ZipEntry &entry : directory->entries)
-            fuzz::require(entry.begin < entry.data && entry.data <= entry.end &&
-                              entry.end <= directory->begin,
-                          u"an entry of an ordinary zip has its own bytes"_s);
-    }
     QStringList names = index->entries.keys();
     names.sort();
     names = names.first(std::min(names.size(), kMaxEntries));

@@ -11,7 +11,6 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QProcess>
-#include <QRandomGenerator>
 #include <QScopeGuard>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -181,13 +180,6 @@ private slots:
         QCOMPARE(QProcess::execute(program, call + QStringList(out() + u"/receiver1.zip"_s)), 0);
     }
 
-    void what_stays_keeps_its_place_in_the_blocks_of_a_disk()
-    {
-        QVERIFY_OK(write(m_long));
-        for (const NodePlan &node : m_plan.nodes)
-            QVERIFY(test::compareZips(m_long, out() + u'/' + node.id + u".zip"_s).isInBlocks);
-    }
-
     void more_than_the_old_format_counts_is_copied_too()
     {
         const QString zip = m_folder->filePath(u"pack.zip"_s);
@@ -263,26 +255,6 @@ private slots:
         QCOMPARE(difference.added, QStringList());
         QCOMPARE(difference.differing, (QStringList{kTop + u"das-setup/README.md"_s,
                                                     kTop + u"das-setup/manifest.json"_s}));
-    }
-
-    void shorter_files_leave_nothing_behind_the_end()
-    {
-        const QString source = m_folder->filePath(u"source.zip"_s);
-        const QString readme = kTop + u"das-setup/README.md"_s;
-        QByteArray noise(200'000, Qt::Uninitialized); // does not get shorter in a zip
-        QRandomGenerator random(1);
-        std::ranges::generate(noise, [&random] { return char(random.generate()); });
-        QVERIFY(QFile::copy(m_odd, source));
-        QVERIFY(QDir(m_folder->path()).mkpath(kTop + u"das-setup"_s));
-        QVERIFY_OK(writeFile(m_folder->filePath(readme), noise, kPublicFile));
-        QProcess zip;
-        zip.setWorkingDirectory(m_folder->path());
-        zip.start(u"zip"_s, {u"-q"_s, source, readme});
-        QVERIFY(zip.waitForFinished() && zip.exitCode() == 0);
-        QVERIFY_OK(write(source));
-        const QString full = out() + u"/receiver1.zip"_s;
-        QVERIFY(QFileInfo(full).size() < QFileInfo(source).size());
-        QVERIFY(unzipped({u"-t"_s, full}).contains("No errors detected"));
     }
 
     void damaged_entry_is_named()
@@ -381,6 +353,17 @@ private slots:
         QCOMPARE(entriesOf(m_folder->filePath(u"a"_s)), QStringList());
     }
 
+    void the_space_that_the_check_requires_is_enough()
+    {
+        const QByteArray place = QFile::encodeName(m_folder->filePath(u"a"_s));
+        QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
+        // The disk holds seven packs of 6 MB, but no temporary copy of one.
+        if (::mount("tmpfs", place.constData(), "tmpfs", 0, "size=43m") != 0)
+            DAS_SKIP_FORBIDDEN("only root can mount a small disk");
+        const auto unmount = qScopeGuard([&] { ::umount(place.constData()); });
+        QVERIFY_OK(write(m_long));
+    }
+
     void source_of_no_use_is_named_data()
     {
         QTest::addColumn<QByteArray>("bytes");
@@ -412,8 +395,11 @@ private slots:
         const QByteArray pack = readFile(m_long).value_or("");
         QVERIFY_OK(writeFile(source, pack, kPublicFile));
         const QByteArray other = QByteArray(pack).replace("conf/carbon.xml", "conf/nothing.xm");
+        bool isChanged = false;
         const auto change = [&](int done) {
-            return done + 1 < m_plan.nodes.size() || writeFile(source, other, kPublicFile);
+            if (done + 1 == m_plan.nodes.size() && !isChanged)
+                isChanged = writeFile(source, other, kPublicFile).has_value();
+            return true;
         };
         const Result<WrittenExport> written = write(source, change);
         QVERIFY_ERROR(written, source + u"/wso2das-3.0.0/repository/conf/carbon.xml"_s);

@@ -50,7 +50,7 @@ ZipDifference compareZips(const QString &source, const QString &result)
         return {};
     const QJsonObject object = QJsonDocument::fromJson(output).object();
     return {namesIn(object[u"differing"_s]), namesIn(object[u"new"_s]),
-            object[u"restSame"_s].toBool(), object[u"inBlocks"_s].toBool()};
+            object[u"restSame"_s].toBool()};
 }
 
 } // namespace das::test

@@ -14,7 +14,6 @@ struct ZipDifference {
     QStringList differing; ///< entries of the first whose attributes or compressed bytes differ
     QStringList added;
     bool isRestSame = false; ///< order, and the comment of the zip
-    bool isInBlocks = false; ///< what is the same stands at the same place of a 4 KiB block
 };
 ZipDifference compareZips(const QString &source, const QString &result);
 

@@ -3,8 +3,8 @@
 packzip.py make SAMPLE OUT [--odd] [--zip64] [--streamed] [--scripts] [--megabytes N] [--files N]
     Writes the files of the sample pack and others to a zip with the top folder "wso2das-3.0.0".
 packzip.py compare SOURCE RESULT
-    Prints, as JSON, the entries that differ in any way, those that are new, whether the rest (order,
-    comment of the zip) is the same, and whether equal entries stand at the same place of a block.
+    Prints, as JSON, the entries that differ in any way, those that are new, and whether the rest (order,
+    comment of the zip) is the same.
 """
 
 import argparse
@@ -135,9 +135,6 @@ def compare(arguments):
             "differing": sorted(name for name in before if before[name] != after.get(name)),
             "new": sorted(name for name in after if name not in before),
             "restSame": list(after)[:len(before)] == list(before) and old.comment == new.comment,
-            "inBlocks": all((info.header_offset - new.NameToInfo[info.filename].header_offset) % 4096 == 0
-                            for info in old.infolist()
-                            if before[info.orig_filename] == after[info.orig_filename]),
         }))
 
 
