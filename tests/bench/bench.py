@@ -121,6 +121,12 @@ class Bench:
         return self.plan(f"{count}.dasplan", nodes, **values,
                          deploymentSync=dict(self.sample["deploymentSync"], autoCommitNode="n0"))
 
+    def sample_cluster(self):
+        plan = self.path("sample.dasplan")
+        self.row("--version", **self.verb("--version"))
+        self.row("diff, 7 nodes", **self.verb("diff", plan))
+        self.row("bundle, 7 nodes", **self.verb("bundle", plan, "--out", self.path("out")))
+
     def many_nodes(self):
         plan = self.cluster(700)
         self.row("diff, 700 nodes", **self.verb("diff", plan))
@@ -141,10 +147,10 @@ class Bench:
             return plan
 
         for count in 700, 70:
-            self.row(f"apply, {count} homes", lambda: self.cost(self.programs[0], "apply", homes(count), "--yes"),
+            self.row(f"apply, {count} installation folders", lambda: self.cost(self.programs[0], "apply", homes(count), "--yes"),
                      bundle=lambda: self.cost(self.programs[0], "bundle", self.cluster(count), "--out", self.path("out")))
         homes = [self.path(f"homes/n{number}") for number in range(70)]
-        self.row("import, 70 homes", **self.verb("import", *homes, "--out", self.path("found.dasplan")))
+        self.row("import, 70 installation folders", **self.verb("import", *homes, "--out", self.path("found.dasplan")))
 
     def compilers(self, reference):
         """What the two commands of the README build. Each figure is that of a new clone: the second includes the first."""
@@ -231,13 +237,14 @@ def main():
     parser.add_argument("--baseline")
     parser.add_argument("--typing")
     parser.add_argument("--reference", default="9feb8f2")
-    parser.add_argument("--only", nargs="+", default=["pack", "nodes", "homes", "changes", "logs", "window"])
+    parser.add_argument("--only", nargs="+", default=["sample", "pack", "nodes", "homes", "changes", "logs", "window"])
     arguments = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="das-bench-", dir=arguments.folder) as folder:
         describe_machine(folder)
         programs = [os.path.abspath(program) for program in (arguments.program, arguments.baseline) if program]
         bench = Bench(programs, arguments.runs, folder)
-        parts = {"pack": bench.whole_pack, "nodes": bench.many_nodes, "homes": bench.many_homes, "changes": bench.changes_page,
+        parts = {"sample": bench.sample_cluster, "pack": bench.whole_pack,
+                 "nodes": bench.many_nodes, "homes": bench.many_homes, "changes": bench.changes_page,
                  "logs": bench.logs, "window": lambda: arguments.typing and bench.window(os.path.abspath(arguments.typing)),
                  "compilers": lambda: bench.compilers(arguments.reference)}
         for name in arguments.only:
