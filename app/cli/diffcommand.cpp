@@ -5,10 +5,7 @@
 #include "change/computechanges.h"
 #include "change/linediff.h"
 #include "cli/secretsource.h"
-#include "pack/snapshot.h"
-#include "plan/planvalues.h"
 #include "support/text.h"
-#include "work/keptsnapshots.h"
 
 #include <QJsonObject>
 
@@ -65,19 +62,6 @@ void showSides(const QList<NodePlan> &nodes, CommandContext &context)
     context.endItems();
 }
 
-void showDifferences(const QString &otherFile, const ClusterPlan &plan, CommandContext &context)
-{
-    const std::optional<ClusterWork> other = loadKnownPlan(otherFile, context);
-    if (!other)
-        return;
-    for (const auto &[where, from, to] : differencesOf(other->plan, plan)) {
-        context.printItem(u"%1: \"%2\" -> \"%3\""_s.arg(where, from, to),
-                          {{u"where"_s, where}, {u"from"_s, from}, {u"to"_s, to}});
-        context.exitCode = ExitNo;
-    }
-    context.endItems();
-}
-
 QList<NodePlan> nodesNamed(const ClusterWork &work, const QString &only)
 {
     QList<NodePlan> nodes = work.plan.nodes;
@@ -91,8 +75,6 @@ void runDiff(CommandContext &context)
     std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
     if (!work)
         return;
-    if (const QString other = context.text(u"--against"_s); !other.isEmpty())
-        return showDifferences(other, work->plan, context);
     const QString only = context.text(u"--node"_s);
     if (!only.isEmpty() && work->plan.node(only) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
@@ -100,17 +82,15 @@ void runDiff(CommandContext &context)
     }
     if (context.flag(u"--sides"_s))
         return showSides(nodesNamed(*work, only), context);
-    ClusterWork preview = asPreview(*work);
+    ClusterWork preview = *work;
+    preview.isPreview = true;
     QList<NodeStart> starts = startsAsTheyAre(preview);
     if (!only.isEmpty())
         starts.removeIf([&only](const NodeStart &start) { return start.node.id != only; });
     const std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
     if (!packs)
         return;
-    // Who has only the originals is a reviewer, and has no passwords either.
-    const bool needsNone =
-        isSnapshotFile(preview.source) || haveOwnPasswords(starts, *work->profile);
-    if (!addPlanSecrets(*work, needsNone, context))
+    if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
         return;
     preview.secrets = work->secrets;
     const auto show = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
@@ -156,8 +136,6 @@ Command diffCommand()
          {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s},
          {u"--sides"_s, OptionKind::Flag,
           Text::tr("Shows what the last deployment changed, and what was edited since")},
-         {u"--against"_s, OptionKind::Text,
-          Text::tr("Lists the values that differ from another plan"), u"PLAN"_s},
          secretsOption(),
          jsonOption()},
         runDiff};

@@ -252,12 +252,8 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
     const QStringList flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
-    if (const auto *snapshot = dynamic_cast<const Snapshot *>(&m_pack.pack())) {
+    if (dynamic_cast<const Snapshot *>(&m_pack.pack()) != nullptr)
         changes.unchanged.emplace();
-        if (snapshot->home.isEmpty()) // of a pack, for review: nobody fills in its passwords
-            changes.objection =
-                Text::tr("choose a product pack: the zip from WSO2, or its unpacked folder");
-    }
     for (const FileEdits &file : editsByPath(m_profile, facts)) {
         if (const Result<> changed = changeFile(file, flags, changes); !changed)
             return tl::unexpected(changed.error());

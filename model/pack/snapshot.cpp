@@ -100,15 +100,6 @@ Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &fi
     return snapshots;
 }
 
-QByteArray snapshotOf(const QString &host, const QMap<QString, QByteArray> &files)
-{
-    QByteArray bytes = kSnapshotHead + "host " + host.toUtf8() + '\n';
-    for (const auto &[path, file] : files.asKeyValueRange())
-        bytes +=
-            "file " + QByteArray::number(file.size()) + ' ' + path.toUtf8() + '\n' + file + '\n';
-    return bytes + "end\n";
-}
-
 bool isSnapshotFile(const QString &path)
 {
     QFile file(path);

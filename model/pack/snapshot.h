@@ -31,9 +31,6 @@ struct Snapshot final : PackSource {
 /// one that is cut off or damaged.
 Result<QList<Snapshot>> readSnapshots(const QByteArray &bytes, const QString &file);
 
-/// A snapshot of these files, by their paths, as the script would print it of that host.
-QByteArray snapshotOf(const QString &host, const QMap<QString, QByteArray> &files);
-
 /// Whether that is a file, and begins as snapshots do.
 bool isSnapshotFile(const QString &path);
 

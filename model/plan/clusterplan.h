@@ -221,7 +221,6 @@ struct ClusterPlan {
     QString product; ///< id of a ProductProfile
     Pattern pattern = Pattern::FullyDistributed;
     QString source; ///< the stock pack: a folder or a zip, absolute or relative to the plan file
-    QString remark; ///< for the next reader of the plan; no file gets it
     QList<DatabaseConnection> connections{DatabaseConnection()}; ///< never empty
     Databases databases;
     RegistryPlan registry;

@@ -1,7 +1,5 @@
 #include "plan/planvalues.h"
 
-#include <QMap>
-
 namespace das {
 
 namespace {
@@ -75,23 +73,6 @@ QList<PlanValue> valuesUnder(const ClusterPlan &plan, const QString &only)
     return values;
 }
 
-/// The values that can be compared with those of `other`, by the keys of PlanDifference.
-QMap<QString, QString> comparedTexts(const ClusterPlan &plan, const ClusterPlan &other)
-{
-    QMap<QString, QString> texts;
-    for (const PlanValue &each : valuesOf(plan)) {
-        QString where = each.where;
-        if (where.startsWith("nodes/"_L1)) {
-            const QString &id = plan.nodes[where.section(u'/', 1, 1).toInt()].id;
-            if (other.node(id) == nullptr && each.setting->key != "id"_L1)
-                continue;
-            where = u"nodes/%1/%2"_s.arg(id, each.setting->key);
-        }
-        texts.insert(where, textOf(each.value));
-    }
-    return texts;
-}
-
 } // namespace
 
 bool PlanValue::isText() const
@@ -130,22 +111,6 @@ const Setting *settingAt(const QString &where)
                       : where.startsWith("connections/"_L1) ? u"connections/*/"_s + key
                                                             : where);
     return found ? found->setting : nullptr;
-}
-
-QList<PlanDifference> differencesOf(const ClusterPlan &first, const ClusterPlan &second)
-{
-    const QMap<QString, QString> left = comparedTexts(first, second);
-    const QMap<QString, QString> right = comparedTexts(second, first);
-    QMap<QString, QString> all = left;
-    all.insert(right);
-    // urlOptions has no ? before its first parameter.
-    const auto shown = [](const QString &text) { return withoutUrlPassword(u'?' + text).mid(1); };
-    QList<PlanDifference> differences;
-    for (const QString &where : all.keys()) {
-        if (left.value(where) != right.value(where))
-            differences.append({where, shown(left.value(where)), shown(right.value(where))});
-    }
-    return differences;
 }
 
 QString textOf(const QVariant &value)

@@ -28,18 +28,6 @@ void setValueAt(ClusterPlan &plan, const QString &where, const QVariant &value);
 /// The setting of a key, whatever node or connection that names; nullptr if there is none.
 const Setting *settingAt(const QString &where);
 
-/// A key whose values differ in two plans, as textOf() has them; empty where a plan has none.
-struct PlanDifference {
-    QString where; ///< a node is named by its id: "nodes/receiver1/port"
-    QString first;
-    QString second;
-
-    bool operator==(const PlanDifference &) const = default;
-};
-
-/// By their keys. Of a node that only one plan has, only the id is listed.
-QList<PlanDifference> differencesOf(const ClusterPlan &first, const ClusterPlan &second);
-
 /// A value as configuration files have it: a number in digits, "true" or "false", a list with
 /// commas.
 QString textOf(const QVariant &value);

@@ -84,7 +84,6 @@ constexpr Setting kPlanSettings[]{
     {.key = "product"_L1, .of = kMember<&ClusterPlan::product>},
     {.key = "pattern"_L1, .of = kChoice<&ClusterPlan::pattern, kPatternWords>},
     {.key = "source"_L1, .of = kMember<&ClusterPlan::source>, .presence = Optional},
-    {.key = "remark"_L1, .of = kMember<&ClusterPlan::remark>, .presence = IfSet},
 };
 
 constexpr Setting kConnectionSettings[]{

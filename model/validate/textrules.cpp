@@ -50,7 +50,7 @@ Fix textFix(const QString &label, const QString &where, void (*change)(QString &
 void placeholder(const RuleInput &input, Issues &issues)
 {
     visitTexts(input, [&](const QString &where, const QString &text) {
-        if (text.contains("${"_L1) && where != "remark"_L1) // no server reads it
+        if (text.contains("${"_L1))
             issues.add(where, Text::tr("\"%1\" contains ${").arg(text),
                        Text::tr("The server replaces ${name} with a system property."),
                        byHand(Text::tr("Enter the value itself")));

@@ -1,6 +1,5 @@
 #include "work/keptsnapshots.h"
 
-#include "document/secretvalues.h"
 #include "pack/snapshot.h"
 #include "support/fileio.h"
 
@@ -9,44 +8,6 @@
 #include <QStandardPaths>
 
 namespace das {
-
-namespace {
-
-QString originalsOf(const QString &planFile)
-{
-    const QFileInfo plan(planFile);
-    return plan.dir().filePath(plan.completeBaseName() + u".originals"_s);
-}
-
-} // namespace
-
-Result<> keepOriginals(const ClusterWork &work)
-{
-    const Result<std::unique_ptr<PackSource>> pack = openPackOf(*work.profile, work.source);
-    if (!pack)
-        return tl::unexpected(pack.error());
-    QStringList paths{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s};
-    for (const FileTemplate &file : work.profile->files)
-        paths.append(file.path);
-    QMap<QString, QByteArray> files;
-    for (const QString &path : std::as_const(paths)) {
-        const std::optional<PackFile> file = (*pack)->read(path).value_or(std::nullopt);
-        if (file && !path.endsWith("/cipher-text.properties"_L1))
-            files.insert(path, withPasswordsMasked(QString::fromLatin1(file->bytes)).toLatin1());
-        else if (file)
-            files.insert(path, {});
-    }
-    return writeFile(originalsOf(work.planFile), snapshotOf(work.profile->id, files), kPublicFile);
-}
-
-ClusterWork asPreview(ClusterWork work)
-{
-    work.isPreview = true;
-    if (!work.source.isEmpty() && !QFileInfo::exists(work.source) &&
-        isSnapshotFile(originalsOf(work.planFile)))
-        work.source = originalsOf(work.planFile);
-    return work;
-}
 
 QString newSnapshotFolder()
 {

@@ -12,11 +12,4 @@ QString newSnapshotFolder();
 /// NAME.snapshots/NODE.snapshot beside it.
 Result<ClusterPlan> withSnapshotsBeside(const QString &planFile, ClusterPlan plan);
 
-/// Saves the files of the product pack that the plan changes, with masked passwords, as
-/// NAME.originals beside the plan file: enough for a colleague to review it.
-Result<> keepOriginals(const ClusterWork &work);
-
-/// The work of a preview: where the pack is not on this computer, it starts from those files.
-ClusterWork asPreview(ClusterWork work);
-
 } // namespace das

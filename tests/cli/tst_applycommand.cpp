@@ -348,25 +348,6 @@ private slots:
         QCOMPARE(apply().exitCode, int(ExitDone));
     }
 
-    void plans_are_compared_by_the_names_of_their_nodes()
-    {
-        const QString other = planFile() + u".other"_s;
-        ClusterPlan changed = m_plan;
-        changed.nodes.removeFirst();
-        changed.nodes.first().port = 4100;
-        QVERIFY_OK(writeFile(other, planToJson(changed), kPublicFile));
-        const CliRun run = runVerb({u"diff"_s, other, u"--against"_s, planFile()});
-        QCOMPARE(run.out, "nodes/receiver1/id: \"receiver1\" -> \"\"\n"
-                          "nodes/receiver2/port: \"" +
-                              QByteArray::number(m_plan.nodes[1].port) + "\" -> \"4100\"\n");
-        QCOMPARE(run.exitCode, int(ExitNo));
-        QCOMPARE(runVerb({u"diff"_s, other, u"--against"_s, other}).exitCode, int(ExitDone));
-
-        changed.connection().urlOptions = u"password=typed-by-mistake&a=b"_s;
-        QVERIFY_OK(writeFile(other, planToJson(changed), kPublicFile));
-        QVERIFY(runVerb({u"diff"_s, other, u"--against"_s, planFile()}).out.contains("-> \"a=b\""));
-    }
-
     void sides_tell_what_was_written_from_what_was_edited_since()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));

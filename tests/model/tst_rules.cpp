@@ -1,3 +1,4 @@
+#include "plan/planjson.h"
 #include "plan/planvalues.h"
 #include "plan/sampleplan.h"
 #include "profile/profilecatalog.h"
@@ -79,11 +80,14 @@ private slots:
         QCOMPARE(linesOf(issuesOf(plan)), QStringList());
     }
 
-    void aRemarkMayNameAVariable()
+    void plan_with_a_remark_is_readable_and_keeps_it()
     {
-        ClusterPlan plan = goodPlan();
-        plan.remark = u"The password stays in ${db.password}"_s;
-        QCOMPARE(linesOf(issuesOf(plan)), QStringList());
+        const QByteArray remark = R"("remark": "The password stays in ${db.password}")";
+        const QByteArray json = '{' + remark + ',' + planToJson(goodPlan()).sliced(1);
+        const Result<ClusterPlan> plan = planFromJson(json, {});
+        QVERIFY(plan.has_value());
+        QCOMPARE(linesOf(issuesOf(*plan)), QStringList());
+        QVERIFY(planToJson(*plan).contains(remark));
     }
     void aGoodPlanHasNoIssues();
     void samplesHaveNoErrors_data();

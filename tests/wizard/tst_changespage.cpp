@@ -1,10 +1,8 @@
-#include "plan/planjson.h"
 #include "review/changetreemodel.h"
 #include "review/diffview.h"
 #include "review/plannedchanges.h"
 #include "review/worddiff.h"
 #include "support/clirun.h"
-#include "support/fileio.h"
 #include "support/resultmacros.h"
 #include "support/wizarddriver.h"
 #include "widgets/elidedlabel.h"
@@ -204,36 +202,6 @@ private slots:
         sample.driver.session().setSecrets(
             {{kDatabasePasswordName, u"a"_s}, {kSvnPasswordName, u"b"_s}});
         QTRY_VERIFY(!sample.driver.find(u"missingPasswords"_s)->isVisible());
-    }
-
-    void aColleagueSeesThemWithoutThePack()
-    {
-        SampleWizard wizard;
-        PlanSession &session = wizard.driver.session();
-        wizard.openChanges();
-        const int lines = wizard.changes().preview().lines();
-        QTRY_VERIFY(session.packs().source.has_value());
-        const QString file = wizard.m_folder.filePath(u"review.dasplan"_s);
-        QVERIFY_OK(session.save(file));
-        QVERIFY(QFile::remove(session.resolved(session.plan().source)));
-
-        QVERIFY_OK(session.open(file));
-        QVERIFY(wizard.driver.wizard().goToStep(u"start"_s));
-        wizard.openChanges();
-        QCOMPARE(wizard.changes().preview().lines(), lines);
-        const test::CliRun diff = test::runVerb({u"diff"_s, file});
-        QVERIFY2(diff.out.contains("+++ b/receiver1/repository/conf/axis2/axis2.xml"),
-                 diff.err.constData());
-
-        session.update({}, [](ClusterPlan &plan) { plan.source = u"review.originals"_s; });
-        QVERIFY_OK(writeFile(file, planToJson(session.plan()), kPublicFile));
-        const QString secrets = wizard.m_folder.filePath(u"secrets"_s);
-        QVERIFY_OK(
-            writeFile(secrets, R"({"mysql.password": "a", "svn.password": "b"})", kPrivateFile));
-        const test::CliRun bundle =
-            test::runVerb({u"bundle"_s, file, u"--secrets"_s, secrets, u"--out"_s,
-                           wizard.m_folder.filePath(u"zips"_s)});
-        QVERIFY2(bundle.err.contains("choose a product pack"), bundle.err.constData());
     }
 
     void aMissingPackIsSaidWithTheWayToIt()

@@ -437,16 +437,6 @@ private slots:
         page.driver.shot(u"topology-exported-"_s + suffix);
     }
 
-    void a_remark_is_in_the_plan_while_it_is_typed()
-    {
-        Page page(sharedAddress());
-        auto *remark = page.driver.find<QLineEdit>(u"remarkEdit"_s);
-        QTest::keyClicks(remark, u"Why port 4000? "_s);
-        QCOMPARE(page.driver.session().plan().remark, u"Why port 4000?"_s);
-        page.driver.session().undoStack().undo();
-        QCOMPARE(remark->text(), QString());
-    }
-
     void export_that_fails_tells_why()
     {
         Page page(sharedAddress());

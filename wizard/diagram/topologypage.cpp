@@ -14,16 +14,12 @@
 #include "topology/services.h"
 #include "topology/topologylayout.h"
 #include "widgets/controls.h"
-#include "widgets/fieldhelp.h"
 
 #include <QApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QFutureWatcher>
-#include <QLabel>
-#include <QLineEdit>
 #include <QLocale>
-#include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <QtConcurrentRun>
@@ -63,7 +59,6 @@ TopologyPage::TopologyPage(PlanSession &session)
     stack->addWidget(m_views, 1);
     body()->addLayout(stack, 1);
     body()->addWidget(m_panel);
-    addRemark();
     connect(&m_view->boxes(), &DiagramScene::selectedBoxChanged, this, &TopologyPage::select);
     connect(&m_view->boxes(), &DiagramScene::boxActivated, this, &TopologyPage::goTo);
     connect(m_table, &TopologyTableView::selectedBoxChanged, this, &TopologyPage::select);
@@ -117,10 +112,6 @@ void TopologyPage::focusConnections()
 
 void TopologyPage::load(const ClusterPlan &plan)
 {
-    if (m_isTyping)
-        return;
-    if (m_remark->text().trimmed() != plan.remark)
-        m_remark->setText(plan.remark);
     const ProductProfile *profile = session().profile();
     m_state = withReports(topologyState(plan, session().issues()), plan, m_tests.reports());
     m_rows = topologyTable(plan, profile, m_state);
@@ -128,35 +119,6 @@ void TopologyPage::load(const ClusterPlan &plan)
     m_table->setRows(m_rows);
     showSelection();
     showTests();
-}
-
-void TopologyPage::addRemark()
-{
-    m_remark = new QLineEdit;
-    m_remark->setObjectName(u"remarkEdit"_s);
-    m_remark->setPlaceholderText(tr("For the next reader of this plan"));
-    setHelp(*m_remark, tr("It is saved in the plan. Do not enter a password in it."));
-    auto *label = new QLabel(tr("Re&mark"));
-    label->setBuddy(m_remark);
-    auto *row = newLayout<QHBoxLayout>();
-    row->addWidget(label);
-    row->addWidget(m_remark, 1);
-    body()->addLayout(row);
-    connect(m_remark, &QLineEdit::editingFinished, &session(), &PlanSession::endMerge);
-    connect(m_remark, &QLineEdit::textEdited, this, [this](const QString &text) {
-        const QScopedValueRollback typing(m_isTyping, true);
-        session().update(
-            tr("change of the remark"),
-            [&text](ClusterPlan &plan) { plan.remark = text.trimmed(); }, u"remark"_s);
-    });
-}
-
-bool TopologyPage::focusWhere(const QString &where)
-{
-    if (where != "remark"_L1)
-        return false;
-    m_remark->setFocus(Qt::OtherFocusReason);
-    return true;
 }
 
 void TopologyPage::testOrStop()

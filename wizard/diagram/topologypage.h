@@ -8,7 +8,6 @@
 #include "topology/topologystate.h"
 #include "topology/topologytable.h"
 
-class QLineEdit;
 class QStackedWidget;
 
 namespace das {
@@ -26,7 +25,6 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
-    bool focusWhere(const QString &where) override;
     void testConnections() override;
     void focusConnections() override;
 
@@ -34,7 +32,6 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
-    void addRemark();
     void testOrStop();
     void showTests();
     void select(const QString &boxId);
@@ -61,8 +58,6 @@ private:
     QStackedWidget *m_views;
     TopologyTableView *m_table;
     SelectionPanel *m_panel;
-    QLineEdit *m_remark = nullptr;
-    bool m_isTyping = false; ///< the remark, which the drawing does not show
     TopologyState m_state;
     QList<TopologyRow> m_rows;
     QString m_selected;

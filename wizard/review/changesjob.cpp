@@ -4,7 +4,6 @@
 #include "document/secretvalues.h"
 #include "export/bundle.h"
 #include "session/plansession.h"
-#include "work/keptsnapshots.h"
 
 #include <QtConcurrentRun>
 
@@ -106,9 +105,11 @@ int ClusterPreview::lines() const
 
 QFuture<Result<ClusterPreview>> previewLater(const ClusterWork &input)
 {
-    return QtConcurrent::run([input](QPromise<Result<ClusterPreview>> &promise) {
-        promise.setProgressRange(0, int(input.plan.nodes.size()));
-        promise.addResult(previewOf(asPreview(input), [&promise](int node) {
+    ClusterWork work = input;
+    work.isPreview = true;
+    return QtConcurrent::run([work](QPromise<Result<ClusterPreview>> &promise) {
+        promise.setProgressRange(0, int(work.plan.nodes.size()));
+        promise.addResult(previewOf(work, [&promise](int node) {
             promise.setProgressValue(node);
             return !promise.isCanceled();
         }));

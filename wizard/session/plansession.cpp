@@ -276,10 +276,6 @@ Result<> PlanSession::save(const QString &path)
         return written;
     m_filePath = absolute;
     m_fileBytes = bytes;
-    // The plan is saved without them, too. A pack that somebody configured is not for colleagues.
-    if (m_packs.source && m_packs.source->productId == m_plan.product &&
-        m_packs.source->edited.isEmpty())
-        keepOriginals({{}, {}, m_packs.source->path, profile(), absolute});
     ClusterPlan moved = m_plan; // a deployment renews the copies that belong to the file
     for (qsizetype i = 0; i < moved.nodes.size(); ++i)
         moved.nodes[i].snapshot = resolved(saved->nodes[i].snapshot);

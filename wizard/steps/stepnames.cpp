@@ -27,7 +27,7 @@ constexpr std::array kStepNames{
     StepName{"deployment-synchronizer"_L1,
              QT_TRANSLATE_NOOP("das::StepNames", "Deployment synchronizer"),
              "deploymentSync svn"_L1},
-    StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology"), "remark"_L1},
+    StepName{"topology"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Topology")},
     StepName{"changes"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Changes")},
     StepName{"write"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Deploy")},
     StepName{"next-steps"_L1, QT_TRANSLATE_NOOP("das::StepNames", "Runbook")},

@@ -1,11 +1,8 @@
 #include "window/planfiles.h"
 
-#include "plan/planjson.h"
-#include "plan/planvalues.h"
 #include "session/plansession.h"
 #include "session/recentplans.h"
 #include "session/startplan.h"
-#include "support/fileio.h"
 
 #include <QDropEvent>
 #include <QFileInfo>
@@ -54,26 +51,6 @@ void PlanFiles::begin(const ClusterPlan &plan, const std::function<void()> &begu
         m_session.start(plan, true);
         begun();
     });
-}
-
-void PlanFiles::compare()
-{
-    m_dialogs->openFile(
-        tr("Compare with plan"), planFilter(), u"plans"_s, [this](const QString &file) {
-            const Result<ClusterPlan> other = readFile(file).and_then(
-                [&file](const QByteArray &bytes) { return planFromJson(bytes, file); });
-            if (!other)
-                return m_dialogs->showError(tr("Cannot open the plan"), other.error());
-            const auto shown = [](const QString &value) {
-                return value.isEmpty() ? u"\u2014"_s : value;
-            };
-            QList<FieldHelp> rows;
-            for (const auto &[where, there, here] : differencesOf(*other, m_session.plan()))
-                rows.append(
-                    {where, tr("%1 in this plan, %2 in the other").arg(shown(here), shown(there))});
-            m_dialogs->showHelp(QFileInfo(file).fileName(),
-                                tr("Values that differ: %1").arg(rows.size()), rows);
-        });
 }
 
 void PlanFiles::save()

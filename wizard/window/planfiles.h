@@ -23,8 +23,6 @@ public:
     void open(const QString &path = {});
     /// Begins a plan that has no file yet; calls `begun` once it is the session's.
     void begin(const ClusterPlan &plan, const std::function<void()> &begun);
-    /// Asks for another plan, and lists the values in which it differs.
-    void compare();
     void save();
     void saveAs();
     /// Calls `then` at once, or after the question whether to save.

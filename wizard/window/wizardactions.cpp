@@ -130,7 +130,6 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
     add(SetupWizard::tr("&Open plan..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
         [&files] { files.open(); });
     QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent plan"));
-    add(SetupWizard::tr("Co&mpare with plan..."), {}, [&files] { files.compare(); });
     menu->addSeparator();
     add(SetupWizard::tr("&Save plan"), QKeyCombination(Qt::CTRL, Qt::Key_S),
         [&files] { files.save(); });
