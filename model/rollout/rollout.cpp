@@ -58,10 +58,9 @@ std::optional<RolloutEnd> endBefore(Playbooks &playbooks, const RolloutSchedule 
     const RolloutEnd asks{playbooks.progress().nodes(), false};
     if (!other.isEmpty() && !access.takesOver)
         return RolloutEnd{asks.nodes, false, 0, other};
-    if (access.pause == RolloutPause::Changes && !isBack && changesServers(schedule))
-        return asks;
-    if (const qsizetype leaving = countLeaving(schedule);
-        access.pause == RolloutPause::Leaving && leaving != 0)
+    const qsizetype leaving = countLeaving(schedule);
+    if ((access.pause == RolloutPause::Changes && !isBack && changesServers(schedule)) ||
+        (access.pause == RolloutPause::Leaving && leaving != 0))
         return RolloutEnd{asks.nodes, false, leaving};
     return std::nullopt;
 }

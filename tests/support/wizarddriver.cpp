@@ -52,6 +52,13 @@ void FakeDialogs::ask(const QString &text, const QString & /*detail*/, const QSt
     answer(yesAnswer);
 }
 
+void FakeDialogs::confirm(const QString &text, const QString &detail, const QString &yes,
+                          const QString &no, const std::function<void(bool)> &answer)
+{
+    confirmations.append(text);
+    ask(text, detail, yes, no, answer);
+}
+
 void FakeDialogs::showText(const QString &text, const QString &detail)
 {
     shown.append(text + u": "_s + detail);

@@ -29,6 +29,8 @@ public:
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;
     void ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
              const std::function<void(bool)> &answer) override;
+    void confirm(const QString &text, const QString &detail, const QString &yes, const QString &no,
+                 const std::function<void(bool)> &answer) override;
     void showText(const QString &text, const QString &detail) override;
     void showHelp(const QString &title, const QString &text,
                   const QList<FieldHelp> &fields) override;
@@ -36,7 +38,8 @@ public:
     QString path; ///< empty: the dialog is cancelled
     SaveAnswer saveAnswer = SaveAnswer::GoOnEditing;
     bool yesAnswer = true;
-    QStringList shown; ///< every question and message
+    QStringList shown;         ///< every question and message
+    QStringList confirmations; ///< The questions whose default answer is the safe one.
 };
 
 /// Settings and data of the program in a folder of the test; make one before anything else.

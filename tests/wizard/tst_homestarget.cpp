@@ -199,7 +199,7 @@ private slots:
         sample.stock = test::treeOf(sample.homes());
         sample.driver.dialogs().yesAnswer = false;
         QVERIFY(!sample.page()->validatePage());
-        QVERIFY(sample.driver.dialogs().shown.last().contains(u"1 server is running"_s));
+        QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"1 server is running"_s));
         QVERIFY(!sample.page()->holdsWindow());
         QCOMPARE(sample.difference(), QString());
         sample.driver.dialogs().yesAnswer = true;
@@ -266,6 +266,7 @@ private slots:
         QVERIFY(!sample.page()->isComplete());
         sample.driver.shot(u"write-homes-interrupted"_s);
         sample.driver.click(u"writeRemedyButton"_s);
+        QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
                                   test::kComputing);
         QCOMPARE(sample.difference(), QString());
@@ -283,7 +284,7 @@ private slots:
         markHomesUnderWay(homes);
         HomeRestore restore;
         restore.offerLeftBehind(sample.driver.dialogs());
-        QVERIFY(sample.driver.dialogs().shown.last().contains(u"7 nodes"_s));
+        QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
         QTRY_COMPARE_WITH_TIMEOUT(sample.difference(), QString(), test::kComputing);
         sample.driver.dialogs().shown.clear();

@@ -2,9 +2,11 @@
 
 #include "session/plansession.h"
 #include "support/fileio.h"
+#include "support/wizarddriver.h"
 
 #include <QDir>
 #include <QFile>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -51,6 +53,24 @@ private slots:
         QCOMPARE(found->filePath, u"/plans/orders.dasplan"_s);
         PlanRecovery::discard(*found);
         QVERIFY(!recovery.leftBehind().has_value());
+    }
+
+    void safe_answer_recovers_the_plan()
+    {
+        test::WizardDriver driver;
+        const QString folder = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
+        const QTemporaryDir crashed;
+        PlanSession session;
+        PlanRecovery recovery(session, crashed.path());
+        session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain = u"unsaved"_s; });
+        recovery.flush();
+        QVERIFY(QDir().mkpath(folder));
+        QVERIFY(
+            QFile::copy(crashed.filePath(files(crashed).first()), folder + u"/recovery-1.json"_s));
+
+        driver.dialogs().yesAnswer = false; // as with Escape
+        driver.wizard().offerRecovery();
+        QCOMPARE(driver.session().plan().cluster.domain, u"unsaved"_s);
     }
 
     void file_is_locked_from_the_first_change_on()

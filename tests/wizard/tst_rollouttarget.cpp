@@ -138,6 +138,22 @@ public:
         QVERIFY_OK(writeFile(path(u"events"_s), events + readFile(path(u"events"_s)).value(),
                              kPublicFile));
     }
+    /// Presses Next twice for running nodes whose cluster.json is `memory`. Declines the question
+    /// of the second press and returns it.
+    QString questionAfterSurvey(const QByteArray &memory)
+    {
+        givePasswords();
+        seeAll();
+        QByteArray found;
+        for (const NodePlan &node : plan().nodes)
+            found += survey(node.id).replace(R"("runs")", R"("memory": )" + memory + R"(, "runs")");
+        see(u"survey"_s, found);
+        driver.dialogs().yesAnswer = false;
+        page()->validatePage();
+        if (QTest::qWaitFor([this] { return !page()->holdsWindow(); }, test::kComputing))
+            page()->validatePage();
+        return driver.dialogs().confirmations.value(0);
+    }
     const ClusterPlan &plan() const { return driver.session().plan(); }
     DeployPage *page() { return qobject_cast<DeployPage *>(driver.wizard().page(u"write"_s)); }
     QString headline() { return driver.find<QLabel>(u"writeHeadline"_s)->text(); }
@@ -425,6 +441,24 @@ private slots:
                  u"It is running again with its previous files. The other nodes keep running."_s);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from indexer2"_s);
         sample.driver.shot(u"rollout-changefailed"_s);
+    }
+
+    void removing_a_node_needs_confirmation()
+    {
+        WizardWithAnsible sample;
+        const QString question = sample.questionAfterSurvey(
+            R"({"nodes": [{"id": "old", "address": "192.0.2.99", "home": "/opt/das"}]})");
+        QVERIFY2(question.startsWith(u"Remove 1 node"_s), qPrintable(question));
+        QVERIFY(!sample.page()->holdsWindow());
+    }
+
+    void replacing_an_unfinished_deployment_needs_confirmation()
+    {
+        WizardWithAnsible sample;
+        const QString question = sample.questionAfterSurvey(
+            R"({"open": true, "by": {"who": "admin@elsewhere", "folder": "/none", "since": "today"}})");
+        QCOMPARE(question, u"Replace the unfinished deployment?"_s);
+        QVERIFY(!sample.page()->holdsWindow());
     }
 
     void withoutAnsibleItSaysHowToInstallIt()

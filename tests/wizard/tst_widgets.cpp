@@ -125,6 +125,19 @@ private slots:
         QToolTip::hideText();
     }
 
+    void enter_and_escape_decline_a_confirmation()
+    {
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Escape}) {
+            QWidget window;
+            std::optional<bool> answer;
+            Dialogs(&window).confirm(u"Restore?"_s, {}, u"Restore"_s, u"Cancel"_s,
+                                     [&answer](bool isConfirmed) { answer = isConfirmed; });
+            QTest::keyClick(window.findChild<QMessageBox *>(), key);
+            QTRY_VERIFY(answer.has_value());
+            QVERIFY(!*answer);
+        }
+    }
+
     void strip_without_issues_is_not_there()
     {
         StripWindow under(0);

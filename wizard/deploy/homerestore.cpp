@@ -38,7 +38,7 @@ void HomeRestore::offerLeftBehind(Dialogs &dialogs)
     const QStringList homes = interruptedHomes(marked).value_or(marked);
     if (homes.isEmpty())
         return unmarkHomesUnderWay();
-    dialogs.ask(
+    dialogs.confirm(
         tr("The deployment to %n nodes was interrupted", nullptr, static_cast<int>(homes.size())),
         tr("They may have both old and new files. Restore the previous files.") + u"\n\n"_s +
             firstOf(homes),
@@ -74,7 +74,7 @@ void HomeRestore::askAboutEdited(const QList<EditedFile> &files)
     QStringList names;
     for (const EditedFile &file : files)
         names.append(file.home + u'/' + file.path);
-    m_dialogs->ask(
+    m_dialogs->confirm(
         tr("%n files were edited after the deployment", nullptr, static_cast<int>(files.size())),
         tr("If you restore the previous files, the edited ones are kept in the backup.") +
             u"\n\n"_s + firstOf(names),

@@ -67,7 +67,7 @@ void askAboutServers(const QList<NodeFolder> &folders, const ProductProfile *pro
     }
     if (running.isEmpty())
         return answer(true);
-    dialogs.ask(
+    dialogs.confirm(
         HomesTarget::tr("%n servers are running", nullptr, static_cast<int>(running.size())),
         HomesTarget::tr(
             "%1. Stop them first: a running server would use old and new values at once.")

@@ -151,8 +151,15 @@ void HomesTarget::remedy()
     if (!m_written.isEmpty())
         return emit backupsRequested();
     if (const QStringList homes = interrupted(); !homes.isEmpty()) {
-        m_restore->start(homes, page().dialogs());
-        return emit changed();
+        return page().dialogs().confirm(
+            tr("Restore %n nodes?", nullptr, static_cast<int>(homes.size())),
+            tr("The nodes get the files that they had before the interrupted deployment."),
+            tr("&Restore"), tr("Cancel"), [this, homes](bool isConfirmed) {
+                if (!isConfirmed || m_restore->isRunning())
+                    return;
+                m_restore->start(homes, page().dialogs());
+                emit changed();
+            });
     }
     if (m_reading == Reading::Done && !m_reviews.isEmpty() &&
         std::ranges::all_of(m_reviews, isAway))

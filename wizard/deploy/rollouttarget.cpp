@@ -48,6 +48,7 @@ void RolloutTarget::refresh()
     m_canPutBack = false;
     m_isTold = false;
     m_takesOver = false;
+    m_removedNodeCount = 0;
     if (canLook())
         m_look->follow(workOf(session()), m_fields->access());
     m_model->setRows(canLook() ? m_look->nodes() : RolloutProgress(plan()).nodes());
@@ -115,12 +116,23 @@ void RolloutTarget::showLog(int row)
 
 void RolloutTarget::confirm(const std::function<void(bool)> &answer)
 {
+    if (m_takesOver)
+        return page().dialogs().confirm(
+            tr("Replace the unfinished deployment?"),
+            tr("Continue only if nobody else is deploying to these nodes now."),
+            tr("&Replace deployment"), tr("Cancel"), answer);
+    if (m_removedNodeCount > 0)
+        return page().dialogs().confirm(
+            tr("Remove %n nodes from the cluster?", nullptr, m_removedNodeCount),
+            tr("The servers of nodes that are not in the plan are stopped, and their original "
+               "files are restored."),
+            tr("&Remove nodes"), tr("Cancel"), answer);
     const int count = m_look->countNotReady();
     if (count == 0 || !m_goesOnFrom.isEmpty())
         return answer(true);
-    page().dialogs().ask(tr("%n nodes have issues. Deploy anyway?", nullptr, count),
-                         tr("Servers may fail to start or to join."), tr("&Deploy"), tr("Cancel"),
-                         answer);
+    page().dialogs().confirm(tr("%n nodes have issues. Deploy anyway?", nullptr, count),
+                             tr("Servers may fail to start or to join."), tr("&Deploy"),
+                             tr("Cancel"), answer);
 }
 
 void RolloutTarget::putBack(const ClusterPlan &plan)
@@ -132,15 +144,16 @@ void RolloutTarget::putBack(const ClusterPlan &plan)
 void RolloutTarget::askToPutBack()
 {
     const auto nodes = static_cast<int>(m_toPutBack.value_or(plan()).nodes.size());
-    page().dialogs().ask(tr("Restore %n nodes?", nullptr, nodes),
-                         tr("Restores the previous files. Servers that ran before are restarted, "
-                            "the others are stopped. If a file was edited later, nothing changes."),
-                         tr("&Restore"), tr("Cancel"), [this](bool isWanted) {
-                             if (!isWanted || m_watcher.isRunning())
-                                 return m_toPutBack.reset();
-                             m_kind = RolloutKind::PutBack;
-                             emit startRequested();
-                         });
+    page().dialogs().confirm(
+        tr("Restore %n nodes?", nullptr, nodes),
+        tr("Restores the previous files. Servers that ran before are restarted, "
+           "the others are stopped. If a file was edited later, nothing changes."),
+        tr("&Restore"), tr("Cancel"), [this](bool isWanted) {
+            if (!isWanted || m_watcher.isRunning())
+                return m_toPutBack.reset();
+            m_kind = RolloutKind::PutBack;
+            emit startRequested();
+        });
 }
 
 QString RolloutTarget::action() const
@@ -242,6 +255,7 @@ void RolloutTarget::finish()
     const Result<RolloutEnd> end = m_watcher.resultAt(m_watcher.future().resultCount() - 1);
     const RolloutKind kind = std::exchange(m_kind, RolloutKind::Rollout);
     m_goesOnFrom.clear();
+    m_removedNodeCount = end ? int(end->leaving) : 0;
     if (!end)
         return emit finished(DeployPhase::Failed,
                              {u"error"_s, tr("Deployment not started"), end.error().text()});

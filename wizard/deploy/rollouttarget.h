@@ -66,7 +66,8 @@ private:
     bool m_canPutBack = false;                 ///< a run from here has written something
     bool m_isTold = false;                     ///< which servers that run will change
     bool m_takesOver = false;                  ///< the place of a run that has not ended
-    QString m_goesOnFrom;                      ///< the node that an earlier run ended at
+    int m_removedNodeCount = 0; ///< Nodes that the next run removes from the cluster.
+    QString m_goesOnFrom;       ///< the node that an earlier run ended at
     RolloutMarker m_underWay;
     QFutureWatcher<Result<RolloutEnd>> m_watcher;
 };

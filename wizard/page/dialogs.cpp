@@ -66,6 +66,18 @@ QMessageBox *newMessageBox(QWidget *window, const QString &text, const QString &
     return box;
 }
 
+void showQuestion(QMessageBox *box, const QString &yes, QMessageBox::ButtonRole yesRole,
+                  const QString &no, const std::function<void(bool)> &answer)
+{
+    QPushButton *accept = box->addButton(yes, yesRole);
+    QPushButton *refuse = box->addButton(no, QMessageBox::RejectRole);
+    box->setDefaultButton(yesRole == QMessageBox::DestructiveRole ? refuse : accept);
+    box->setEscapeButton(refuse);
+    QObject::connect(box, &QMessageBox::finished, box,
+                     [box, accept, answer] { answer(box->clickedButton() == accept); });
+    box->open();
+}
+
 } // namespace
 
 Dialogs::Dialogs(QWidget *window) : m_window(window) {}
@@ -123,14 +135,14 @@ void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAn
 void Dialogs::ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
                   const std::function<void(bool)> &answer)
 {
-    QMessageBox *box = newMessageBox(m_window, text, detail);
-    QPushButton *accept = box->addButton(yes, QMessageBox::AcceptRole);
-    QPushButton *refuse = box->addButton(no, QMessageBox::RejectRole);
-    box->setDefaultButton(accept);
-    box->setEscapeButton(refuse);
-    connect(box, &QMessageBox::finished, box,
-            [box, accept, answer] { answer(box->clickedButton() == accept); });
-    box->open();
+    showQuestion(newMessageBox(m_window, text, detail), yes, QMessageBox::AcceptRole, no, answer);
+}
+
+void Dialogs::confirm(const QString &text, const QString &detail, const QString &yes,
+                      const QString &no, const std::function<void(bool)> &answer)
+{
+    showQuestion(newMessageBox(m_window, text, detail), yes, QMessageBox::DestructiveRole, no,
+                 answer);
 }
 
 void Dialogs::showText(const QString &text, const QString &detail)

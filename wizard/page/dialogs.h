@@ -36,6 +36,10 @@ public:
     /// A question whose two answers are verbs; `answer` gets true for `yes`.
     virtual void ask(const QString &text, const QString &detail, const QString &yes,
                      const QString &no, const std::function<void(bool)> &answer);
+    /// Like ask(), for an action that overwrites, discards or stops something. The default button
+    /// is `no`, so that neither Enter nor Escape starts the action.
+    virtual void confirm(const QString &text, const QString &detail, const QString &yes,
+                         const QString &no, const std::function<void(bool)> &answer);
     virtual void showText(const QString &text, const QString &detail);
     /// What a page is for, each of its fields, and the way to the user's guide.
     virtual void showHelp(const QString &title, const QString &text,

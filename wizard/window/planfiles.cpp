@@ -88,7 +88,7 @@ void PlanFiles::saveThen(const std::function<void()> &then, bool askForFile)
     if (!askForFile && !m_session.isFileChanged())
         return save(m_session.filePath());
     if (!askForFile)
-        return m_dialogs->ask(
+        return m_dialogs->confirm(
             tr("%1 has changed on disk").arg(m_session.name()),
             tr("Saving overwrites these changes. To keep both versions, use \"Save as\"."),
             tr("&Overwrite"), tr("Cancel"), [this, save](bool replaces) {
@@ -132,15 +132,15 @@ void PlanFiles::offerRecovery()
     const QString name = recovered->filePath.isEmpty()
                              ? tr("A new plan")
                              : QFileInfo(recovered->filePath).completeBaseName();
-    m_dialogs->ask(tr("%1 has unsaved changes").arg(name),
-                   tr("DAS Setup closed before you saved them."), tr("&Recover"), tr("&Discard"),
-                   [this, plan = *recovered](bool takeUp) {
-                       if (takeUp) {
-                           m_session.start(plan.plan, true, plan.filePath);
-                           m_session.setFollows(plan.follows);
-                       }
-                       PlanRecovery::discard(plan);
-                   });
+    m_dialogs->confirm(tr("%1 has unsaved changes").arg(name),
+                       tr("DAS Setup closed before you saved them."), tr("&Discard"),
+                       tr("&Recover"), [this, plan = *recovered](bool discards) {
+                           if (!discards) {
+                               m_session.start(plan.plan, true, plan.filePath);
+                               m_session.setFollows(plan.follows);
+                           }
+                           PlanRecovery::discard(plan);
+                       });
 }
 
 } // namespace das
