@@ -69,7 +69,7 @@ QStringList readHomes(const QString &path)
 
 Result<BackupSet> readSet(const QString &home, const QString &name)
 {
-    BackupSet set{home, name, {}, {}, {}, {}, {}, {}, {}};
+    BackupSet set{home, name, {}, {}, {}, {}, {}, {}};
     const QDir folder(set.folder());
     const Result<QList<SavedFile>> files = readList(folder.filePath(u"list"_s));
     if (!files)
@@ -90,8 +90,6 @@ Result<BackupSet> readSet(const QString &home, const QString &name)
             set.link = {QFile::decodeName(lines[0]), QFile::decodeName(lines.value(1)), goes};
         }
     }
-    if (const Result<QByteArray> back = readRegularFile(folder.filePath(u"back"_s)))
-        set.backTo = QString::fromUtf8(*back);
     return set;
 }
 
@@ -205,15 +203,6 @@ Result<> replaceSetText(const BackupSet &set, const QString &name, const QByteAr
         .and_then([&] { return writeSetText(set, name + suffix, text); })
         .and_then([&] { return syncSets({set}); })
         .and_then([&] { return renameFile(path + suffix, path); });
-}
-
-Result<> writeSetLink(const BackupSet &set)
-{
-    const SavedLink &link = set.link;
-    if (link.path.isEmpty())
-        return {};
-    return writeSetText(set, linkFile(link.goes),
-                        QFile::encodeName(link.path + u'\n' + link.target + u'\n'));
 }
 
 Result<QByteArray> savedFilesList(const QList<SavedFile> &files)

@@ -12,7 +12,6 @@ namespace das {
 /// the same folders; resources/scripts/common.sh says what lies in them. This program adds
 ///     run.json      the homes of the run
 ///     plan.dasplan  the plan it came from
-///     back          where it went back to an earlier time: the name of the write after that
 /// and puts a word into `open` where files are being put back.
 struct SavedFile {
     QString before; ///< SHA-256; empty: there was no such file
@@ -22,7 +21,8 @@ struct SavedFile {
     bool operator==(const SavedFile &) const = default;
 };
 
-/// The symbolic link to the home that Spark needs. A write makes it, or removes it on the way back.
+/// The symbolic link to the home that Spark needs. apply.sh records that it made the link. Backups
+/// in which the window of version 1.0.0 restored an earlier state can record that it was removed.
 struct SavedLink {
     QString path; ///< empty: none
     QString target;
@@ -46,7 +46,6 @@ struct BackupSet {
     QList<SavedFile> files;
     QStringList folders; ///< made for new files, below the home, outer ones first
     SavedLink link;
-    QString backTo; ///< the write that it went back behind; empty: it wrote a plan
 
     QString folder() const;
     QString saved(const SavedFile &file) const;   ///< the file as it was
@@ -81,9 +80,6 @@ Result<> closeSets(const QList<BackupSet> &sets);
 /// Writes `name` into the folder of a set that is being made, readable to the owner of the home
 /// only.
 Result<> writeSetText(const BackupSet &set, const QString &name, const QByteArray &text);
-
-/// The same of the set's link, if it has one.
-Result<> writeSetLink(const BackupSet &set);
 
 /// The same into a set that has its name: a crash leaves the old text or the new one.
 Result<> replaceSetText(const BackupSet &set, const QString &name, const QByteArray &text);

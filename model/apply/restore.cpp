@@ -2,13 +2,10 @@
 
 #include "apply/asowner.h"
 #include "apply/switchfiles.h"
-#include "apply/writesets.h"
 #include "support/fileio.h"
 #include "support/posixfile.h"
 #include "support/text.h"
 
-#include <QDir>
-#include <QFileInfo>
 #include <QMap>
 
 #include <algorithm>
@@ -27,114 +24,52 @@ QDateTime timeOf(const QString &name)
 }
 
 /// Whether both are of one run of the scripts, which know one home only.
-bool isSameRun(const BackupTime &time, const BackupSet &set)
+bool isSameRun(const LocalDeployment &deployment, const BackupSet &set)
 {
-    if (set.name == time.name)
+    const QList<BackupSet> &sets = deployment.sets;
+    if (set.name == sets.first().name)
         return true;
     const auto isOfScripts = [](const BackupSet &one) { return one.homes.isEmpty(); };
-    return isOfScripts(set) && std::ranges::all_of(time.sets, isOfScripts) &&
-           std::ranges::find(time.sets, set.home, &BackupSet::home) == time.sets.cend() &&
-           time.time.secsTo(timeOf(set.name)) < kSameRunSeconds;
-}
-
-/// The writes of a home that stand, from that time on, oldest first.
-Result<QList<BackupSet>> setsSince(const QString &name, const QString &home)
-{
-    Result<QList<BackupSet>> sets = backupSets(home);
-    if (sets)
-        sets->removeIf([&name](const BackupSet &set) {
-            return set.state != BackupState::Applied || set.name < name;
-        });
-    return sets;
-}
-
-/// The link as going back to that time changes it.
-SavedLink restoreLinkCommand(const QString &name, const QString &home)
-{
-    for (const BackupSet &set : setsSince(name, home).value_or(QList<BackupSet>())) {
-        SavedLink link = set.link;
-        if (link.path.isEmpty())
-            continue;
-        link.goes = !link.goes;
-        if (link.goes) // an earlier version did not write down where it leads
-            link.target = QFileInfo(link.path).symLinkTarget();
-        return link.goes == leadsInto(link.path, home) ? link : SavedLink();
-    }
-    return {};
-}
-
-Result<> saveFile(BackupSet &set, const RestoredFile &change)
-{
-    const SavedFile &file = change.file;
-    const Result<QString> target = targetOf(set.home, file.path);
-    const Result<> made = target ? makeCopyFolders(set, file) : tl::unexpected(target.error());
-    if (!made)
-        return made;
-    set.files.append(file);
-    const Result<> saved = file.before.isEmpty() ? Result<>() : copyFile(*target, set.saved(file));
-    return saved && !file.after.isEmpty() ? copyFile(change.copy, set.written(file)) : saved;
-}
-
-/// The folders that were made for new files, as far as they are empty now.
-void removeFolders(const QString &name, const QString &home)
-{
-    const Result<QList<BackupSet>> sets = setsSince(name, home);
-    QStringList folders;
-    for (const BackupSet &set : sets.value_or(QList<BackupSet>()))
-        folders += set.folders;
-    std::ranges::sort(folders, std::greater()); // inner ones first
-    for (const QString &folder : std::as_const(folders))
-        QDir(home).rmdir(folder);
+    return isOfScripts(set) && std::ranges::all_of(sets, isOfScripts) &&
+           std::ranges::find(sets, set.home, &BackupSet::home) == sets.cend() &&
+           deployment.time.secsTo(timeOf(set.name)) < kSameRunSeconds;
 }
 
 } // namespace
 
-Result<QList<BackupTime>> backupTimes(const QStringList &homes)
+Result<LocalDeployment> lastDeployment(const QStringList &homes)
 {
-    QMultiMap<QString, BackupSet> all;
+    QMultiMap<QString, BackupSet> setsByName;
     for (const QString &home : homes) {
-        const Result<QList<BackupSet>> sets = setsSince({}, home);
+        const Result<QList<BackupSet>> sets = backupSets(home);
         if (!sets)
             return tl::unexpected(sets.error());
-        for (const BackupSet &set : *sets)
-            all.insert(set.name, set);
-    }
-    QList<BackupTime> times;
-    for (const BackupSet &set : std::as_const(all)) {
-        if (times.isEmpty() || !isSameRun(times.first(), set))
-            times.prepend({set.name, timeOf(set.name), {}});
-        times.first().sets.append(set);
-    }
-    return times;
-}
-
-Result<QList<RestoredFile>> filesToRestore(const QString &name, const QString &home)
-{
-    const AsOwner owner({home});
-    const Result<QList<BackupSet>> sets = setsSince(name, home);
-    if (!sets)
-        return tl::unexpected(sets.error());
-    QMap<QString, RestoredFile> files;
-    QMap<QString, QStringList> known; // what the writes found or left
-    for (const BackupSet &set : *sets) {
-        for (const SavedFile &file : set.files) {
-            if (!files.contains(file.path))
-                files.insert(file.path, {{{}, file.before, file.path}, set.saved(file)});
-            known[file.path] += {file.before, file.after};
+        for (const BackupSet &set : *sets) {
+            if (set.state == BackupState::Applied)
+                setsByName.insert(set.name, set);
         }
     }
-    QList<RestoredFile> changed;
-    for (RestoredFile &file : files) {
-        const Result<QString> target = targetOf(home, file.file.path);
-        const Result<QString> now = target ? hashOfFile(*target) : target;
+    LocalDeployment last;
+    for (const BackupSet &set : std::as_const(setsByName)) {
+        if (last.sets.isEmpty() || !isSameRun(last, set))
+            last = {timeOf(set.name), {}};
+        last.sets.append(set);
+    }
+    return last;
+}
+
+Result<QList<RestoredFile>> filesToRestore(const BackupSet &set)
+{
+    const AsOwner owner({set.home});
+    QList<RestoredFile> files;
+    for (const SavedFile &file : set.files) {
+        const Result<QString> now = targetOf(set.home, file.path).and_then(hashOfFile);
         if (!now)
             return tl::unexpected(now.error());
-        file.file.before = *now;
-        file.isEdited = !known[file.file.path].contains(*now);
-        if (*now != file.file.after)
-            changed.append(file);
+        if (*now != file.before)
+            files.append({{*now, file.before, file.path}, set.saved(file), *now != file.after});
     }
-    return changed;
+    return files;
 }
 
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file)
@@ -156,41 +91,27 @@ Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &f
     return change;
 }
 
-Result<QStringList> restoreBackup(const QString &name, const QStringList &homes,
-                                  const Progress &progress)
+Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles edited)
 {
-    const AsOwner owner(homes);
-    QStringList changed;
-    for (const QString &home : homes) {
-        const Result<QString> real = realPathOf(home);
-        const Result<QList<RestoredFile>> files =
-            real ? filesToRestore(name, *real) : tl::unexpected(real.error());
-        if (!files)
-            return tl::unexpected(files.error());
-        const bool isChanged = !files->isEmpty() || !restoreLinkCommand(name, *real).path.isEmpty();
-        if (isChanged && !changed.contains(*real))
-            changed.append(*real);
+    QStringList homes;
+    for (const BackupSet &set : sets) {
+        const Result<LocalDeployment> last = lastDeployment({set.home});
+        if (!last)
+            return tl::unexpected(last.error());
+        if (last->sets.value(0).name != set.name)
+            return fail(
+                Text::tr("was deployed to or restored in the meantime; nothing was changed"),
+                set.home);
+        homes.append(set.home);
     }
-    const auto saveFiles = [&](BackupSet &set, qsizetype index) -> Result<> {
-        if (progress && !progress(int(index)))
-            return fail(Text::tr("stopped; nothing was changed"));
-        const Result<QList<RestoredFile>> files = filesToRestore(name, set.home);
-        if (!files)
-            return tl::unexpected(files.error());
-        for (const RestoredFile &file : *files) {
-            if (const Result<> saved = saveFile(set, file); !saved)
-                return saved;
-        }
-        set.link = restoreLinkCommand(name, set.home);
-        return {};
-    };
-    const Result<QList<BackupSet>> sets =
-        writeSets(changed, {{u"back"_s, name.toUtf8()}}, saveFiles);
-    if (!sets)
-        return tl::unexpected(sets.error());
-    for (const QString &home : std::as_const(changed))
-        removeFolders(name, home);
-    return changed;
+    const Result<RestoreOutcome> outcome = restoreHomes(homes, edited);
+    if (!outcome)
+        return tl::unexpected(outcome.error());
+    if (!outcome->edited.isEmpty()) {
+        const EditedFile &file = outcome->edited.first();
+        return fail(Text::tr("was edited after the last deployment"), file.home + u'/' + file.path);
+    }
+    return homes;
 }
 
 } // namespace das

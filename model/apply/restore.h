@@ -1,27 +1,25 @@
 #pragma once
 
 #include "apply/backupset.h"
+#include "apply/restorehomes.h"
 #include "change/nodechanges.h"
-#include "support/longwork.h"
 
 #include <QDateTime>
 
 namespace das {
 
-/// A time that homes can go back to: the moment before a write that stands.
-struct BackupTime {
-    QString name; ///< of the write; the sets of later ones sort behind it
+/// A deployment into installation folders on this computer.
+struct LocalDeployment {
     QDateTime time;
-    QList<BackupSet> sets; ///< what it wrote, one for each of its homes
-
-    bool operator==(const BackupTime &other) const { return name == other.name; }
+    QList<BackupSet> sets; ///< One backup for each folder that the deployment changed.
 };
 
-/// The times of these homes, newest first. What apply.sh wrote into several homes within a quarter
-/// of an hour counts as one write.
-Result<QList<BackupTime>> backupTimes(const QStringList &homes);
+/// Returns the newest deployment to `homes` that has not been undone. It has no sets if there is
+/// none. Runs of apply.sh in different folders within a quarter of an hour count as one deployment.
+/// Fails if the backups cannot be read.
+Result<LocalDeployment> lastDeployment(const QStringList &homes);
 
-/// A file that going back changes.
+/// A file that changes when a backup is restored.
 struct RestoredFile {
     SavedFile file;        ///< `before`: as it is; `after`: as it was then
     QString copy;          ///< of the file as it was then; empty: there was none
@@ -30,17 +28,16 @@ struct RestoredFile {
     bool operator==(const RestoredFile &) const = default;
 };
 
-/// What going back to the time of that name changes in a home; nothing where it was not written
-/// since.
-Result<QList<RestoredFile>> filesToRestore(const QString &name, const QString &home);
+/// Returns the files that differ from their copies in `set`. Fails if a file cannot be read.
+Result<QList<RestoredFile>> filesToRestore(const BackupSet &set);
 
 /// The same of one file with its bytes, to be shown.
 Result<FileChange> restoredFileChange(const QString &home, const RestoredFile &file);
 
-/// Makes the homes what they were at that time, all of them or none, with modes, owners and times.
-/// This is a write of its own, so one can go back behind it too. Edited files go into its backup.
-/// Returns the homes that were changed.
-Result<QStringList> restoreBackup(const QString &name, const QStringList &homes,
-                                  const Progress &progress = {});
+/// Restores `sets` with restoreHomes(), and returns the folders that were restored.
+///
+/// Changes nothing and fails if a set is no longer the newest backup of its folder, or if a file
+/// was edited and `edited` is EditedFiles::Refuse.
+Result<QStringList> undoDeployment(const QList<BackupSet> &sets, EditedFiles edited);
 
 } // namespace das

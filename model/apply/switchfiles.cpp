@@ -111,6 +111,14 @@ void removeFolders(const BackupSet &set)
         QDir(set.home).rmdir(*folder);
 }
 
+/// Returns whether `link` is a symbolic link to `home` or to a folder inside it.
+bool leadsInto(const QString &link, const QString &home)
+{
+    const QString inside = QFileInfo(link).canonicalFilePath() + u'/';
+    return QFileInfo(link).isSymLink() &&
+           inside.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
+}
+
 /// One that leads elsewhere by now is somebody else's; one in a folder of root stays, and does no
 /// harm.
 Result<> turnLink(const BackupSet &set, FileVersion version)
@@ -161,13 +169,6 @@ Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version)
             return linked;
     }
     return syncFileSystems(folders);
-}
-
-bool leadsInto(const QString &link, const QString &home)
-{
-    const QString inside = QFileInfo(link).canonicalFilePath() + u'/';
-    return QFileInfo(link).isSymLink() &&
-           inside.startsWith(QFileInfo(home).canonicalFilePath() + u'/');
 }
 
 Result<QString> targetOf(const QString &home, const QString &path)

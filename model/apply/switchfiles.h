@@ -15,9 +15,6 @@ enum class FileVersion : quint8 { Saved, Written };
 /// error to write it, and stays as it is where the others go back.
 Result<> switchFiles(const QList<BackupSet> &sets, FileVersion version);
 
-/// Whether there is a symbolic link of that name into the home.
-bool leadsInto(const QString &link, const QString &home);
-
 /// The file of the home, where its symbolic links lead.
 Result<QString> targetOf(const QString &home, const QString &path);
 

@@ -75,7 +75,7 @@ Result<> makeSet(BackupSet &set, qsizetype index, const QList<SetText> &texts, c
         if (const Result<> written = writeSetText(set, name, bytes); !written)
             return written;
     }
-    return writeSetLink(set);
+    return {};
 }
 
 /// Does the work on homes that are locked; on failure something may be half done.

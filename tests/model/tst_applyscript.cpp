@@ -1,4 +1,3 @@
-#include "apply/restore.h"
 #include "apply/restorehomes.h"
 #include "export/nodescripts.h"
 #include "support/resultmacros.h"
@@ -15,6 +14,13 @@ using test::ScriptHome;
 using test::ScriptRun;
 
 namespace {
+
+/// Turns the newest backup into one that removed `link`, as the window of version 1.0.0 wrote them.
+bool recordLinkAsRemoved(const QString &home, const QString &link)
+{
+    QDir backup(backupSets(home).value().last().folder());
+    return QFile::remove(link) && backup.rename(u"link"_s, u"unlink"_s);
+}
 
 unsigned modeOf(const QString &path)
 {
@@ -311,24 +317,21 @@ private slots:
         QCOMPARE(snapshot(m->home), before);
     }
 
-    void symbolic_link_goes_and_comes_with_the_time_data() { shells(); }
-    /// As the window does it, where the owner of the home may make the link.
-    void symbolic_link_goes_and_comes_with_the_time()
+    void undo_recreates_a_link_that_the_backup_removed_data() { shells(); }
+    void undo_recreates_a_link_that_the_backup_removed()
     {
+        QCOMPARE(apply().exitCode, 0); // Without an older deployment, undo removes the link.
         QCOMPARE(::chown(qPrintable(m->folder.path()), ScriptHome::kOwner, 0), 0);
         const QString link = m->folder.filePath(u"link"_s);
         m->plan.spark.symbolicLink = link;
         m->unpack();
         QCOMPARE(apply().exitCode, 0);
-        const QString name = backupTimes({m->home}).value().first().name;
-        QVERIFY_OK(restoreBackup(name, {m->home}));
-        QVERIFY(!QFileInfo(link).isSymLink());
-        QCOMPARE(rollback().exitCode, 0); // undoes that
+        QVERIFY(recordLinkAsRemoved(m->home, link));
+        QCOMPARE(rollback().exitCode, 0);
         QCOMPARE(QFileInfo(link).symLinkTarget(), QFileInfo(m->home).canonicalFilePath());
-        QVERIFY_OK(restoreBackup(name, {m->home}));
-        QVERIFY_OK(restoreBackup(backupTimes({m->home}).value().first().name, {m->home}));
-        QVERIFY(QFileInfo(link).isSymLink());
-        QVERIFY_OK(restoreBackup(name, {m->home}));
+        QVERIFY(QFile::remove(link));
+        QCOMPARE(apply().exitCode, 0);
+        QVERIFY(recordLinkAsRemoved(m->home, link));
         QVERIFY_OK(restoreHomes({m->home}, EditedFiles::Refuse));
         QVERIFY(QFileInfo(link).isSymLink());
     }
@@ -342,13 +345,13 @@ private slots:
         m->plan.spark.symbolicLink = link;
         m->unpack();
         QCOMPARE(apply().exitCode, 0);
-        QVERIFY_OK(restoreBackup(backupTimes({m->home}).value().first().name, {m->home}));
+        QVERIFY(recordLinkAsRemoved(m->home, link));
         QVERIFY(QDir().mkpath(others) && QFile::link(others, link));
         const ScriptRun failed = rollback();
         QCOMPARE(failed.exitCode, 3);
         QVERIFY2(failed.output.contains(link), qPrintable(failed.output));
         QVERIFY(QDir(others).isEmpty());
-        QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("stock\n"));
+        QVERIFY(bytesOf(m->home + u'/' + m->config) != "stock\n");
     }
 
     void link_that_the_user_may_not_make_is_asked_of_root()

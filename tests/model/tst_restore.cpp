@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-/// Two homes that are written several times, and go back to any of them.
+/// Deploys to two installation folders several times, and undoes the deployments.
 class TestRestore : public QObject {
     Q_OBJECT
 
@@ -27,71 +27,64 @@ private slots:
         }
     }
 
-    void any_time_can_be_gone_back_to_and_that_undone()
+    void repeated_undo_leads_to_the_original_files()
     {
         const test::Tree stock = tree();
         write("one\n", true);
         const test::Tree one = tree();
         write("two\n", false);
-        const test::Tree two = tree();
 
-        const QList<BackupTime> times = backupTimes(homes()).value();
-        QCOMPARE(times.size(), 2);
-        QCOMPARE(times.last().sets.size(), 2);
-        QCOMPARE(filesToRestore(times.last().name, homes().first()).value().size(), 2);
-        QCOMPARE(restoreBackup(times.first().name, homes()).value(), homes());
+        QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
         QCOMPARE(test::differenceOf(tree(), one), QString());
-        QCOMPARE(restoreBackup(times.last().name, homes()).value(), homes());
+        QCOMPARE(filesToRestore(lastSets().first()).value().size(), 2);
+        QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
         QCOMPARE(test::differenceOf(tree(), stock), QString()); // with modes, owners and times
-
-        const QList<BackupTime> after = backupTimes(homes()).value();
-        QCOMPARE(after.size(), 4);
-        QCOMPARE(after.first().sets.first().backTo, times.last().name);
-        QCOMPARE(restoreBackup(after[1].name, homes()).value(), homes());
-        QCOMPARE(test::differenceOf(tree(), two), QString());
+        QVERIFY(lastSets().isEmpty());
     }
 
-    void one_home_goes_back_alone()
+    void last_deployment_excludes_folders_that_it_did_not_change()
     {
-        const test::Tree stock = test::treeOf(homes().last());
         write("one\n", false);
-        const test::Tree one = test::treeOf(homes().first());
-        const QString name = backupTimes(homes()).value().first().name;
-        QCOMPARE(restoreBackup(name, {homes().last()}).value(), QStringList(homes().last()));
-        QCOMPARE(test::differenceOf(test::treeOf(homes().last()), stock), QString());
-        QCOMPARE(test::differenceOf(test::treeOf(homes().first()), one), QString());
-        QCOMPARE(restoreBackup(name, {homes().last()}).value(),
-                 QStringList()); // it is there already
+        write("two\n", false);
+        QVERIFY_OK(restoreHomes({homes().last()}, EditedFiles::Refuse));
+        QCOMPARE(lastSets().size(), 1);
+        QCOMPARE(lastSets().first().home, homes().first());
     }
 
-    void edited_file_is_told_and_kept()
+    void edited_file_is_reported_and_kept()
     {
         write("one\n", false);
         const QString edited = homes().first() + kConfig;
         put(edited, "by hand\n");
-        const QString name = backupTimes(homes()).value().first().name;
-        QVERIFY(filesToRestore(name, homes().first()).value().first().isEdited);
-        QVERIFY(!filesToRestore(name, homes().last()).value().first().isEdited);
-        QVERIFY_OK(restoreBackup(name, homes()));
+        const auto isEdited = [](const QString &home) {
+            return filesToRestore(backupSets(home).value().last()).value().first().isEdited;
+        };
+        QVERIFY(isEdited(homes().first()));
+        QVERIFY(!isEdited(homes().last()));
+        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"was edited"_s);
+        QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Replace));
         QCOMPARE(readFile(edited).value(), "stock\n");
         const BackupSet set = backupSets(homes().first()).value().last();
-        QCOMPARE(readFile(set.saved(set.files.first())).value(), "by hand\n");
-        // The verb undoes what was done last.
-        QVERIFY_OK(restoreHomes(homes(), EditedFiles::Refuse));
-        QCOMPARE(readFile(edited).value(), "by hand\n");
+        QCOMPARE(readFile(set.written(set.files.first())).value(), "by hand\n");
     }
 
-    void failure_and_stop_leave_all_homes()
+    void undo_refuses_if_another_deployment_followed()
+    {
+        write("one\n", false);
+        const QList<BackupSet> shown = lastSets();
+        write("two\n", false);
+        const test::Tree two = tree();
+        QVERIFY_ERROR(undoDeployment(shown, EditedFiles::Replace), u"in the meantime"_s);
+        QCOMPARE(test::differenceOf(tree(), two), QString());
+    }
+
+    void damaged_backup_leaves_all_folders_unchanged()
     {
         write("one\n", false);
         const test::Tree one = tree();
-        const QString name = backupTimes(homes()).value().first().name;
-        QVERIFY_ERROR(restoreBackup(name, homes(), [](int done) { return done == 0; }),
-                      u"stopped"_s);
-        QCOMPARE(test::differenceOf(tree(), one), QString());
         const BackupSet set = backupSets(homes().last()).value().first();
         put(set.saved(set.files.first()), "damaged\n");
-        QVERIFY_ERROR(restoreBackup(name, homes()), u"is damaged"_s);
+        QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
         QCOMPARE(test::differenceOf(tree(), one), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
     }
@@ -100,6 +93,7 @@ private:
     static constexpr auto kConfig = "/repository/conf/carbon.xml"_L1;
 
     QStringList homes() const { return {m_folder->filePath(u"a"_s), m_folder->filePath(u"b"_s)}; }
+    QList<BackupSet> lastSets() const { return lastDeployment(homes()).value().sets; }
     test::Tree tree() const { return test::treeOf(m_folder->path()); }
 
     static void put(const QString &path, const QByteArray &bytes)

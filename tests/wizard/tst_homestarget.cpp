@@ -14,6 +14,7 @@
 #include <QAbstractItemModelTester>
 #include <QDir>
 #include <QLabel>
+#include <QPushButton>
 #include <QSettings>
 #include <QTabBar>
 #include <QTableView>
@@ -53,10 +54,11 @@ public:
         QVERIFY(!page()->validatePage());
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"Deployed to 7 nodes"_s, test::kComputing);
     }
-    void waitForNext(const QString &text)
+    void waitForRestoreButton(const QString &text)
     {
-        QTRY_COMPARE_WITH_TIMEOUT(page()->buttonText(QWizard::NextButton), text, test::kComputing);
-        QTRY_VERIFY2(page()->isComplete(), qPrintable(page()->reasonNotReady()));
+        const auto *button = driver.find<QPushButton>(u"restoreButton"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(button->text(), text, test::kComputing);
+        QTRY_VERIFY(button->isEnabled());
     }
     QString homes() const { return m_folder.filePath(u"homes"_s); }
     QString home(const QString &node) const { return homes() + u'/' + node; }
@@ -117,30 +119,61 @@ private slots:
         QVERIFY2(run.exitCode == 0, run.out.constData());
     }
 
-    void whatWasWrittenCanBePutBack()
+    void restore_asks_and_can_be_repeated()
     {
         WizardWithHomes sample;
         sample.givePasswords();
         sample.write();
-        const test::Tree written = test::treeOf(sample.homes());
+        const test::Tree first = test::treeOf(sample.homes());
+        sample.driver.session().update(u"domain"_s,
+                                       [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
+                                  test::kComputing);
+        QTRY_VERIFY_WITH_TIMEOUT(sample.page()->isComplete(), test::kComputing);
+        sample.write();
         sample.driver.click(u"writeRemedyButton"_s);
-        sample.waitForNext(u"&Restore 7 nodes"_s);
+        sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
         sample.driver.shot(u"backups"_s);
         QCOMPARE(sample.page()->status().summary.section(u',', 0, 0), u"7 nodes"_s);
-        QVERIFY(!sample.page()->validatePage());
-        QTRY_VERIFY_WITH_TIMEOUT(sample.headline().startsWith(u"7 nodes restored"_s),
-                                 test::kComputing);
-        QCOMPARE(sample.difference(), QString());
-        sample.driver.shot(u"backups-done"_s);
 
-        auto *times = sample.driver.find<QTableView>(u"backupTimesTable"_s);
-        QTRY_COMPARE(times->model()->rowCount(), 2);
-        QVERIFY(!sample.driver.isNextEnabled()); // or one more Enter would take it back
-        times->selectRow(0);
-        sample.waitForNext(u"&Restore 7 nodes"_s);
-        QVERIFY(!sample.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(times->model()->rowCount(), 3, test::kComputing);
-        QCOMPARE(test::differenceOf(test::treeOf(sample.homes()), written), QString());
+        sample.driver.dialogs().yesAnswer = false;
+        sample.driver.click(u"restoreButton"_s);
+        QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
+        QVERIFY(!sample.page()->holdsWindow());
+
+        sample.driver.dialogs().yesAnswer = true;
+        for (const test::Tree &expected : {first, sample.stock}) {
+            sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
+            sample.driver.click(u"restoreButton"_s);
+            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kComputing);
+            QVERIFY(sample.headline().startsWith(u"7 nodes restored"_s));
+            QCOMPARE(test::differenceOf(test::treeOf(sample.homes()), expected), QString());
+        }
+        const auto *button = sample.driver.find<QPushButton>(u"restoreButton"_s);
+        QTRY_COMPARE(button->text(), u"&Restore nodes..."_s);
+        QVERIFY(!button->isEnabled());
+        sample.driver.shot(u"backups-done"_s);
+    }
+
+    void next_leads_to_the_deploy_tab_and_restores_nothing()
+    {
+        WizardWithHomes sample;
+        sample.givePasswords();
+        sample.write();
+        auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
+        tabs->setCurrentIndex(1);
+        QVERIFY(sample.driver.wizard().goToStep(u"changes"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(sample.driver.isNextEnabled(), test::kComputing);
+        sample.driver.next();
+        QCOMPARE(sample.driver.step(), u"write"_s);
+        QCOMPARE(tabs->currentIndex(), 0);
+
+        tabs->setCurrentIndex(1);
+        sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
+        QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Next"_s);
+        sample.driver.next();
+        QCOMPARE(tabs->currentIndex(), 0);
+        QVERIFY(!sample.page()->holdsWindow());
     }
 
     void aPlanThatWasOnlyOpenedHasItsWayBack()
@@ -152,16 +185,15 @@ private slots:
         QVERIFY_OK(sample.driver.session().open(sample.planFile()));
         QVERIFY(sample.driver.wizard().goToStep(u"write"_s));
         auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
-        QTRY_COMPARE(tabs->tabText(1), u"Backups (1)"_s);
         tabs->setCurrentIndex(1);
-        sample.waitForNext(u"&Restore 7 nodes"_s);
+        sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
         // One of them stays.
         auto *homes = sample.driver.find<QTableView>(u"backupHomesTable"_s);
         homes->selectRow(1);
         homes->setFocus();
         QTest::keyClick(homes, Qt::Key_Space);
-        sample.waitForNext(u"&Restore 6 nodes"_s);
-        QVERIFY(!sample.page()->validatePage());
+        sample.waitForRestoreButton(u"&Restore 6 nodes..."_s);
+        sample.driver.click(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(sample.headline().startsWith(u"6 nodes restored"_s),
                                  test::kComputing);
         QVERIFY(sample.difference().contains(u"receiver2"_s));
@@ -176,14 +208,14 @@ private slots:
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbon, edited, kPublicFile));
         sample.driver.click(u"writeRemedyButton"_s);
-        sample.waitForNext(u"&Restore 7 nodes"_s);
+        sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
         QTRY_VERIFY2_WITH_TIMEOUT(
             sample.detail().contains(u"receiver1 has edited files: carbon.xml"_s),
             qPrintable(sample.detail()), test::kComputing);
         sample.driver.shot(u"backups-edited"_s);
         sample.driver.click(u"writeRemedyButton"_s); // leaves it out
-        QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Restore 6 nodes"_s);
-        QVERIFY(!sample.page()->validatePage());
+        sample.waitForRestoreButton(u"&Restore 6 nodes..."_s);
+        sample.driver.click(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(sample.headline().startsWith(u"6 nodes restored"_s),
                                  test::kComputing);
         QCOMPARE(readFile(carbon).value(), edited);

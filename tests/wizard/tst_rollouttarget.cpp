@@ -319,15 +319,15 @@ private slots:
         QCOMPARE(nextSteps().state, StepState::NotNeeded);
         QVERIFY(sample.driver.wizard().goToStep(u"write"_s));
         auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
-        QTRY_COMPARE(tabs->tabText(1), u"Backups (1)"_s);
         tabs->setCurrentIndex(1);
-        QTRY_COMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Restore 7 nodes"_s);
-        QTRY_VERIFY(sample.page()->isComplete());
+        QTRY_VERIFY(sample.driver.find(u"restoreButton"_s)->isEnabled());
         sample.driver.shot(u"backups-rolled-out"_s);
         sample.say(u"back"_s);
-        QVERIFY(!sample.page()->validatePage());
+        sample.driver.click(u"restoreButton"_s);
+        QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s, test::kComputing);
-        QTRY_COMPARE(tabs->tabText(1), u"Backups"_s);
+        tabs->setCurrentIndex(1);
+        QTRY_COMPARE(sample.headline(), u"No deployment to undo"_s);
         QVERIFY(nextSteps().state != StepState::NotNeeded);
     }
 

@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// A home that can go back to the chosen time.
+/// A node that the last deployment changed.
 struct BackupHome {
     QString node = {};
     QString home = {};
@@ -21,7 +21,7 @@ QString namesOf(const QList<RestoredFile> &files);
 /// Those that somebody edited since.
 QList<RestoredFile> editedFiles(const BackupHome &home);
 
-/// The homes of a time, to be ticked.
+/// The nodes of the last deployment, each with a check box.
 class BackupsModel : public RowsModel<BackupHome> {
     Q_OBJECT
 

@@ -13,7 +13,6 @@
 #include <QDialogButtonBox>
 #include <QFileInfo>
 #include <QListWidget>
-#include <QLocale>
 #include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -77,62 +76,40 @@ QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
     return dialog;
 }
 
-constexpr int kLeastTimes = 3;
-constexpr int kMaxTimes = 5;
-
-QString homeCountOf(const BackupRow &row)
-{
-    return QLocale().toString(row.homes);
-}
-
-QString fileCountOf(const BackupRow &row)
-{
-    return row.files == 0 ? QString() : QLocale().toString(row.files);
-}
-
 } // namespace
 
 BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"backups"_s, tr("Backups")}),
-      m_times(
-          new RowsModel<BackupRow>({{.title = tr("Created"), .text = &BackupRow::when},
-                                    {.title = tr("Deployment"), .text = &BackupRow::what},
-                                    {.title = tr("Nodes"), .text = homeCountOf, .isNumber = true},
-                                    {.title = tr("Files"), .text = fileCountOf, .isNumber = true}},
-                                   this)),
       m_model(new BackupsModel(this)),
       m_fields(new QWidget),
-      m_timesTable(newList(m_times, u"backupTimesTable"_s, tr("Backups"), {22, 0, 9, 9}, 1)),
       m_table(newList(m_model, u"backupHomesTable"_s, tr("Nodes to restore"), {20, 0, 9, 36},
                       BackupsModel::FilesColumn)),
-      m_showChanges(newButton(tr("Show &changes"), u"showBackupChangesButton"_s))
+      m_summary(new SecondaryLabel),
+      m_showChanges(newButton(tr("Show &changes"), u"showBackupChangesButton"_s)),
+      m_restore(newButton({}, u"restoreButton"_s))
 {
     addFields();
     connect(m_table, &PlanTable::chooseRequested, this, &BackupsTarget::toggleSelected);
     connect(m_model, &QAbstractItemModel::dataChanged, this, &DeployTarget::outdated);
-    connect(m_timesTable->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &BackupsTarget::follow);
-    connect(m_timesTable, &PlanTable::chooseRequested, this,
-            [this] { m_timesTable->selectRow(m_timesTable->currentIndex().row()); });
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] { adopt(m_watcher.result()); });
 }
 
 void BackupsTarget::readAnew()
 {
-    if (!isWorking())
-        read(m_wanted);
+    if (isWorking())
+        return;
+    m_watcher.setFuture(QtConcurrent::run(findBackups, plan()));
+    refresh();
+    emit changed();
 }
 
-std::optional<ClusterPlan> BackupsTarget::rolloutToPutBack() const
+void BackupsTarget::refresh()
 {
-    if (m_found.chosen < 0 || !m_found.times[m_found.chosen].rolledOut)
-        return std::nullopt;
-    ClusterPlan plan = *m_found.times[m_found.chosen].rolledOut;
-    const QList<BackupHome> chosen = chosenHomes();
-    plan.nodes.removeIf([&chosen](const NodePlan &node) {
-        return std::ranges::find(chosen, node.id, &BackupHome::node) == chosen.end();
-    });
-    return plan;
+    m_summary->setText(m_found.homes.isEmpty() ? QString()
+                                               : tr("Last deployment: %1").arg(m_found.moment));
+    m_showChanges->setEnabled(!m_found.sets.isEmpty());
+    m_restore->setText(action());
+    m_restore->setEnabled(reasonNotReady().isEmpty());
 }
 
 QString BackupsTarget::reasonNotReady() const
@@ -141,39 +118,29 @@ QString BackupsTarget::reasonNotReady() const
         return tr("Reading the backups");
     if (m_found.problem)
         return tr("Cannot read the backups");
-    if (m_found.times.isEmpty())
-        return tr("No backups yet");
-    if (m_found.chosen < 0)
-        return tr("Select a backup");
-    if (m_model->rowCount() == 0)
-        return tr("The nodes already have these files");
-    if (count() == 0)
-        return tr("Select the nodes to restore");
-    const auto isRolledOut = [](const BackupRow &row) { return row.rolledOut.has_value(); };
-    const auto newer = std::ranges::find_if(m_found.times, isRolledOut) - m_found.times.begin();
-    return rolloutToPutBack() && newer < m_found.chosen ? tr("Restore the newer backup first")
-                                                        : QString();
+    if (m_found.homes.isEmpty())
+        return tr("No deployment to undo");
+    return count() == 0 ? tr("Select the nodes to restore") : QString();
 }
 
 DeployMessage BackupsTarget::ready() const
 {
     if (m_found.problem)
         return {u"error"_s, tr("Cannot read the backups"), m_found.problem->text(), tr("Re&fresh")};
-    if (m_found.times.isEmpty())
-        return {{},
-                m_watcher.isRunning() ? tr("Reading the backups") : tr("No backups yet"),
-                tr("DAS Setup creates a backup before each deployment.")};
-    const QString headline = m_found.chosen < 0
-                                 ? tr("Select a backup, then the nodes to restore")
-                                 : tr("Files as they were before %1").arg(chosenTime());
-    if (rolloutToPutBack())
+    if (m_found.homes.isEmpty())
+        return {{}, reasonNotReady(), tr("DAS Setup creates a backup before each deployment.")};
+    const QString headline = tr("Undo the last deployment");
+    if (m_found.rolledOut)
         return {{},
                 headline,
                 tr("Over SSH, the servers are stopped first. To undo this, deploy again.")};
     QList<BackupHome> edited = chosenHomes();
     edited.removeIf([](const BackupHome &home) { return home.editedAt.isEmpty(); });
     if (edited.isEmpty())
-        return {{}, headline, tr("The current files are kept in a backup, so you can undo this.")};
+        return {{},
+                headline,
+                tr("The selected nodes get their previous files. Repeat this to undo earlier "
+                   "deployments.")};
     const BackupHome &first = edited.first();
     return {u"warning"_s, headline,
             tr("%1 has edited files: %2. They are restored too; the edited versions are kept in "
@@ -194,7 +161,7 @@ void BackupsTarget::remedy()
 
 QString BackupsTarget::action() const
 {
-    return count() == 0 ? tr("&Restore nodes") : tr("&Restore %n nodes", nullptr, count());
+    return count() == 0 ? tr("&Restore nodes...") : tr("&Restore %n nodes...", nullptr, count());
 }
 
 void BackupsTarget::confirm(const std::function<void(bool)> &answer)
@@ -208,61 +175,72 @@ void BackupsTarget::confirm(const std::function<void(bool)> &answer)
 void BackupsTarget::start()
 {
     QStringList homes;
-    for (const BackupHome &home : chosenHomes())
+    EditedFiles edited = EditedFiles::Refuse; // unless the table has warned about them
+    for (const BackupHome &home : chosenHomes()) {
         homes.append(home.home);
+        if (!home.editedAt.isEmpty())
+            edited = EditedFiles::Replace;
+    }
+    QList<BackupSet> sets = m_found.sets;
+    sets.removeIf([&homes](const BackupSet &set) { return !homes.contains(set.home); });
     markHomesUnderWay(homes);
-    startWork([homes, name = m_found.times[m_found.chosen].name](const Progress &progress) {
-        return restoreBackup(name, homes, progress);
-    });
+    m_fields->setEnabled(false);
+    startWork(
+        [sets, edited](const Progress & /*progress*/) { return undoDeployment(sets, edited); });
 }
 
-QString BackupsTarget::showProgress(int done)
+QString BackupsTarget::showProgress(int /*done*/)
 {
-    return tr("Restoring node %1 of %2").arg(done + 1).arg(count());
+    return tr("Restoring %n nodes", nullptr, count());
+}
+
+QString BackupsTarget::stopText() const
+{
+    return tr("The nodes are restored in one step, which cannot be stopped.");
 }
 
 void BackupsTarget::addFields()
 {
-    auto *layout = newLayout<QVBoxLayout>(m_fields);
-    m_timesTable->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_timesTable->setHeightByRows(kLeastTimes, kMaxTimes);
-    layout->addWidget(m_timesTable);
-    auto *row = newLayout<QHBoxLayout>();
-    row->addWidget(new SecondaryLabel(tr("The files of each node before a deployment.")), 1);
+    auto *row = newLayout<QHBoxLayout>(m_fields);
+    row->addWidget(m_summary, 1);
     row->addWidget(m_showChanges);
-    layout->addLayout(row);
+    row->addWidget(m_restore);
     connect(m_showChanges, &QPushButton::clicked, this, &BackupsTarget::showChanges);
+    connect(m_restore, &QPushButton::clicked, this, &BackupsTarget::restore);
 }
 
-void BackupsTarget::read(const QString &name)
+void BackupsTarget::restore()
 {
-    m_wanted = name;
-    m_watcher.setFuture(QtConcurrent::run(findBackups, plan(), name));
-    emit changed();
+    if (m_found.rolledOut) {
+        ClusterPlan deployed = *m_found.rolledOut;
+        const QList<BackupHome> chosen = chosenHomes();
+        deployed.nodes.removeIf([&chosen](const NodePlan &node) {
+            return std::ranges::find(chosen, node.id, &BackupHome::node) == chosen.end();
+        });
+        return emit rolloutRestoreRequested(deployed);
+    }
+    const auto startIfConfirmed = [this](bool isConfirmed) {
+        if (isConfirmed && !isWorking() && reasonNotReady().isEmpty())
+            emit startRequested();
+    };
+    page().dialogs().confirm(
+        tr("Restore %n nodes?", nullptr, count()),
+        tr("The nodes get the files that they had before the last deployment (%1).")
+            .arg(m_found.moment),
+        tr("&Restore"), tr("Cancel"), [this, startIfConfirmed](bool isConfirmed) {
+            if (isConfirmed)
+                confirm(startIfConfirmed);
+        });
 }
 
 void BackupsTarget::adopt(const FoundBackups &found)
 {
     m_found = found;
-    m_times->setRows(found.times);
-    m_timesTable->updateGeometry();
-    if (found.chosen < 0)
-        m_timesTable->clearSelection();
-    else
-        m_timesTable->selectRow(found.chosen); // which it may be already
+    QSignalBlocker blocker(this); // outdated() would hide the result of the last restore.
     m_model->setRows(found.homes);
-    m_showChanges->setEnabled(!found.homes.isEmpty() && !rolloutToPutBack());
+    blocker.unblock();
+    refresh();
     emit changed();
-}
-
-/// The user chose a time.
-void BackupsTarget::follow()
-{
-    const QModelIndexList rows = m_timesTable->selectionModel()->selectedRows();
-    if (rows.isEmpty() || rows.first().row() == m_found.chosen || isWorking())
-        return;
-    read(m_times->rows()[rows.first().row()].name);
-    emit outdated();
 }
 
 /// As one: the others follow the first.
@@ -281,27 +259,22 @@ void BackupsTarget::toggleSelected()
 void BackupsTarget::showChanges()
 {
     QDialog *dialog = newRestorePreview(m_model->rows(), m_fields->window());
-    dialog->setWindowTitle(tr("Files to restore: %1").arg(chosenTime()));
+    dialog->setWindowTitle(tr("Files to restore: %1").arg(m_found.moment));
     dialog->open();
 }
 
 void BackupsTarget::finishWork(const Result<QStringList> &homes)
 {
     unmarkHomesUnderWay();
-    const QString time = chosenTime();
-    read({}); // nothing is chosen: Next would take it back again
-    m_timesTable->setFocus();
+    m_fields->setEnabled(true);
+    readAnew();
     if (homes)
         return emit finished(DeployPhase::Stopped,
                              {u"ok"_s,
                               tr("%n nodes restored to the files before %1", nullptr,
                                  static_cast<int>(homes->size()))
-                                  .arg(time),
-                              tr("To undo this, restore the newest backup.")});
-    if (isStopAsked())
-        return emit finished(DeployPhase::Stopped,
-                             {u"hint"_s, tr("Stopped. Nothing was restored"),
-                              tr("All nodes still have their current files.")});
+                                  .arg(m_found.moment),
+                              tr("To apply the plan again, use the Deploy tab.")});
     emit finished(DeployPhase::Failed,
                   {u"error"_s, tr("The nodes were not restored"), homes.error().text()});
 }
@@ -311,11 +284,6 @@ QList<BackupHome> BackupsTarget::chosenHomes() const
     QList<BackupHome> homes = m_model->rows();
     homes.removeIf([](const BackupHome &home) { return !home.isChosen; });
     return homes;
-}
-
-QString BackupsTarget::chosenTime() const
-{
-    return m_found.chosen < 0 ? QString() : m_found.times[m_found.chosen].moment;
 }
 
 } // namespace das

@@ -21,6 +21,7 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QHideEvent>
 #include <QStackedWidget>
 #include <QTabBar>
 
@@ -94,7 +95,7 @@ QString DeployPage::reasonNotReady() const
 {
     if (m_phase == DeployPhase::Writing)
         return tr("Deployment in progress");
-    if (isDelivered())
+    if (isDelivered() || m_target == m_backups)
         return {};
     if (hasErrors())
         return tr("Fix %n errors in the plan", nullptr,
@@ -132,6 +133,10 @@ bool DeployPage::holdsWindow() const
 
 bool DeployPage::validatePage()
 {
+    if (m_target == m_backups && m_phase != DeployPhase::Writing) {
+        m_tabs->setCurrentIndex(0);
+        return false;
+    }
     if (isDelivered())
         return true;
     if (m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
@@ -139,12 +144,20 @@ bool DeployPage::validatePage()
     return false;
 }
 
+void DeployPage::hideEvent(QHideEvent *event)
+{
+    PlanPage::hideEvent(event);
+    if (!event->spontaneous() && m_phase != DeployPhase::Writing)
+        m_tabs->setCurrentIndex(0); // The page always opens on the Deploy tab.
+}
+
 void DeployPage::load(const ClusterPlan & /*plan*/)
 {
     if (m_phase == DeployPhase::Ready && m_target != m_backups)
         choose(presetTarget());
     m_passwords->showMissing(m_target->needsPasswords());
-    m_backups->readAnew();
+    if (m_target == m_backups)
+        m_backups->readAnew();
     refresh();
 }
 
@@ -173,10 +186,12 @@ void DeployPage::addTargets()
         addTarget(target);
     connect(m_ways, &DeployTargets::chosen, this, &DeployPage::chooseAnew);
     connect(m_backups, &DeployTarget::finished, homes, &HomesTarget::outdate);
-    connect(m_backups, &DeployTarget::changed, this, [this] {
-        const int count = m_backups->timeCount();
-        m_tabs->setTabText(1, count == 0 ? tr("Backups") : tr("Backups (%1)").arg(count));
-    });
+    connect(m_backups, &BackupsTarget::rolloutRestoreRequested, this,
+            [this](const ClusterPlan &deployed) {
+                m_tabs->setCurrentIndex(0);
+                m_ways->choose(m_rollout);
+                m_rollout->putBack(deployed);
+            });
     connect(m_tabs, &QTabBar::currentChanged, this, &DeployPage::showTab);
     choose(m_bundles); // until there is a plan
 }
@@ -213,8 +228,6 @@ void DeployPage::choose(DeployTarget *target)
         m_ways->setChosen(target);
     }
     m_ways->setVisible(!isBackups);
-    m_backups->fields()->setSizePolicy(QSizePolicy::Preferred,
-                                       isBackups ? QSizePolicy::Preferred : QSizePolicy::Ignored);
     m_tables->setCurrentIndex(index);
     m_fields->setCurrentIndex(index);
     m_fields->setVisible(target->fields() != nullptr);
@@ -232,7 +245,7 @@ void DeployPage::chooseAnew(DeployTarget *target)
 void DeployPage::showTab(int tab)
 {
     if (tab == 1)
-        m_backups->chooseNewest();
+        m_backups->readAnew();
     choose(tab == 1 ? m_backups : m_chosen);
     m_phase = tab == 0 && m_delivery ? DeployPhase::Written : DeployPhase::Ready;
     m_passwords->showMissing(m_target->needsPasswords());
@@ -254,9 +267,9 @@ void DeployPage::refresh()
         showReady();
     }
     const bool isDone = isDelivered();
-    setButtonText(QWizard::NextButton,
-                  isDone || m_phase == DeployPhase::Writing ? tr("&Next") : m_target->action());
-    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : m_target->action());
+    const QString action = m_target == m_backups ? tr("&Next") : m_target->action();
+    setButtonText(QWizard::NextButton, isDone || isWriting ? tr("&Next") : action);
+    setButtonText(QWizard::FinishButton, isDone ? tr("&Close") : action);
     emit statusChanged();
 }
 
@@ -280,11 +293,6 @@ void DeployPage::forget()
 
 void DeployPage::begin()
 {
-    if (const auto earlier = m_backups->rolloutToPutBack(); m_target == m_backups && earlier) {
-        m_tabs->setCurrentIndex(0);
-        m_ways->choose(m_rollout);
-        return m_rollout->putBack(*earlier);
-    }
     m_target->confirm([this](bool yes) {
         if (yes && m_phase != DeployPhase::Writing && reasonNotReady().isEmpty())
             start();
@@ -315,8 +323,6 @@ void DeployPage::showProgress(int done)
 void DeployPage::finish(DeployPhase end, const DeployMessage &message)
 {
     m_progressDelay.stop();
-    if (m_target != m_backups)
-        m_backups->readAnew();
     m_phase = end;
     m_delivery.reset();
     if (end == DeployPhase::Written)

@@ -33,13 +33,15 @@ public:
     QString helpText() const override;
     void focusConnections() override;
     bool holdsWindow() const override;
-    /// Next does the deed first; once it is done it goes on.
+    /// Next does the deed first; once it is done it goes on. On the Backups tab it only leads to
+    /// the Deploy tab.
     bool validatePage() override;
 
     /// In place of the desktop's file manager.
     void setFolderOpener(const FolderOpener &opener) { m_openFolder = opener; }
 
 protected:
+    void hideEvent(QHideEvent *event) override;
     void load(const ClusterPlan &plan) override;
 
 private:

@@ -251,7 +251,7 @@ void HomesTarget::finishWork(const Result<QStringList> &paths)
         return emit finished(
             DeployPhase::Written,
             {u"ok"_s, tr("Deployed to %n nodes", nullptr, count()),
-             tr("%1 files changed. You can restore the previous files at any time.")
+             tr("%1 files changed. You can undo this deployment on the Backups tab.")
                  .arg(m_written.size()),
              tr("&Restore...")});
     }

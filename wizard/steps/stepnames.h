@@ -6,9 +6,6 @@ namespace das {
 
 enum class StepSection : quint8 { Plan, Review, Deliver };
 
-/// The ids of all steps, in their order.
-QStringList stepIds();
-
 /// "Nodes and roles" of "nodes", in the language that the program speaks now.
 QString stepTitle(const QString &id);
 
