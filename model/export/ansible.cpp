@@ -91,10 +91,10 @@ QList<BundleFile> unfilledBundle(NodeBundles &bundles, const NodePlan &node,
 
 class AnsibleExport {
 public:
-    AnsibleExport(const ClusterWork &work, const QString &folder)
+    AnsibleExport(const ClusterWork &work, const QString &folder, OtherPlanFiles otherPlan)
         : m_profile(*work.profile),
           m_plan(work.plan),
-          m_stage(folder, work),
+          m_stage(folder, work, otherPlan),
           m_bundles(m_profile, m_plan)
     {
         stageFixedFiles();
@@ -161,7 +161,7 @@ private:
     /// A file that is the user's once it is there.
     void addOnce(const QString &name, const QByteArray &bytes, QFileDevice::Permissions permissions)
     {
-        if (!QFileInfo::exists(m_stage.target() + u'/' + name))
+        if (m_stage.replacesOtherPlan() || !QFileInfo::exists(m_stage.target() + u'/' + name))
             m_stage.add(name, bytes, permissions);
     }
 
@@ -242,18 +242,18 @@ Result<> checkRollout(const ClusterPlan &plan)
 
 Result<> writePlaybooks(const ClusterWork &work, const QString &folder)
 {
-    AnsibleExport playbooks(work, folder);
+    AnsibleExport playbooks(work, folder, OtherPlanFiles::Refuse);
     return playbooks.stageEmptyBundles()
         .and_then([&] { return playbooks.place(); })
         .map([](const WrittenExport & /*written*/) {});
 }
 
 Result<WrittenExport> writeAnsible(const ClusterWork &work, const QString &folder,
-                                   const Progress &progress)
+                                   const Progress &progress, OtherPlanFiles otherPlan)
 {
     if (const Result<> fits = checkRollout(work.plan); !fits)
         return tl::unexpected(fits.error());
-    AnsibleExport rollout(work, folder);
+    AnsibleExport rollout(work, folder, otherPlan);
     return rollout.stageBundles(work, progress).and_then([&] { return rollout.place(); });
 }
 

@@ -113,7 +113,8 @@ QStringList notesOfNodes(const QList<NodeChanges> &changes)
 }
 
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
-                                   const Progress &progress, BundleKind kind)
+                                   const Progress &progress, BundleKind kind,
+                                   OtherPlanFiles otherPlan)
 {
     std::optional<WholePack> pack;
     if (kind == BundleKind::WholePack) {
@@ -128,7 +129,7 @@ Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folde
             return tl::unexpected(opened.error());
         pack = *opened;
     }
-    StagedFolder stage(folder, work);
+    StagedFolder stage(folder, work, otherPlan);
     if (const Result<> ready = stage.check(); !ready)
         return tl::unexpected(ready.error());
     const QList<NodePlan> &nodes = work.plan.nodes;

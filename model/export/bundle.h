@@ -3,6 +3,7 @@
 #include "change/nodechanges.h"
 #include "export/connections.h"
 #include "export/filesums.h"
+#include "export/stagedfolder.h"
 #include "plan/clusterplan.h"
 #include "profile/ports.h"
 #include "support/longwork.h"
@@ -71,6 +72,7 @@ enum class BundleKind : quint8 { ChangedFiles, WholePack };
 /// written into a hidden folder beside its place first, so that a failure or a stop leaves nothing.
 Result<WrittenExport> writeBundles(const ClusterWork &work, const QString &folder,
                                    const Progress &progress = {},
-                                   BundleKind kind = BundleKind::ChangedFiles);
+                                   BundleKind kind = BundleKind::ChangedFiles,
+                                   OtherPlanFiles otherPlan = OtherPlanFiles::Refuse);
 
 } // namespace das

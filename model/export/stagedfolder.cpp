@@ -41,10 +41,17 @@ QJsonObject ownerOf(const ClusterWork &work)
     QJsonArray addresses;
     for (const NodePlan &node : work.plan.nodes)
         addresses.append(node.ip);
-    return {{u"file"_s,
-             work.planFile.isEmpty() ? QString() : QFileInfo(work.planFile).absoluteFilePath()},
-            {u"domain"_s, work.plan.cluster.domain},
-            {u"nodes"_s, addresses}};
+    QJsonObject owner{{u"domain"_s, work.plan.cluster.domain}, {u"nodes"_s, addresses}};
+    if (work.planFile.isEmpty())
+        owner.insert(u"draft"_s, work.draftId);
+    else
+        owner.insert(u"file"_s, QFileInfo(work.planFile).absoluteFilePath());
+    return owner;
+}
+
+QByteArray recordIn(const QString &folder)
+{
+    return readFile(folder + u'/' + kRecord).value_or(QByteArray());
 }
 
 QJsonObject ownerIn(const QByteArray &record)
@@ -55,17 +62,19 @@ QJsonObject ownerIn(const QByteArray &record)
                         .object();
 }
 
-/// A plan may have been moved, or saved only later: then its nodes tell.
-bool areOnePlan(const QJsonObject &left, const QJsonObject &right)
+/// Returns whether the plan `current` is the plan `recorded`, which wrote a folder earlier.
+///
+/// A saved plan may have been moved, or saved only after the export, so its domain and addresses
+/// also identify it. That does not work for an unsaved plan: all of those start with one domain.
+bool areOnePlan(const QJsonObject &current, const QJsonObject &recorded)
 {
-    const QString file = left[u"file"_s].toString();
-    const QString other = right[u"file"_s].toString();
-    const bool isNamed = !file.isEmpty() && !other.isEmpty();
-    if (isNamed && file == other)
+    if (current.contains(u"draft"_s))
+        return current[u"draft"_s] == recorded[u"draft"_s];
+    if (current[u"file"_s] == recorded[u"file"_s])
         return true;
-    const QJsonArray nodes = right[u"nodes"_s].toArray();
-    return (!isNamed || left[u"domain"_s] == right[u"domain"_s]) &&
-           std::ranges::any_of(left[u"nodes"_s].toArray(),
+    const QJsonArray nodes = recorded[u"nodes"_s].toArray();
+    return current[u"domain"_s] == recorded[u"domain"_s] &&
+           std::ranges::any_of(current[u"nodes"_s].toArray(),
                                [&nodes](const QJsonValue &node) { return nodes.contains(node); });
 }
 
@@ -146,6 +155,14 @@ void removeAbandoned(const QString &target)
 
 } // namespace
 
+bool containsForeignFiles(const QString &folder, const ClusterWork &work, const QStringList &names)
+{
+    if (const QJsonObject recorded = ownerIn(recordIn(folder)); !recorded.isEmpty())
+        return !areOnePlan(ownerOf(work), recorded);
+    return std::ranges::any_of(
+        names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
+}
+
 CreatedFolder::CreatedFolder(const QString &path)
 {
     for (QString at = path; !QFileInfo::exists(at); at = QFileInfo(at).path())
@@ -161,7 +178,7 @@ CreatedFolder::~CreatedFolder()
         QDir().rmdir(folder);
 }
 
-StagedFolder::StagedFolder(const QString &target, const ClusterWork &work)
+StagedFolder::StagedFolder(const QString &target, const ClusterWork &work, OtherPlanFiles otherPlan)
     : m_target(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
       m_made(m_target),
       m_hidden(m_target + u"/.das-setup-XXXXXX"_s),
@@ -176,8 +193,11 @@ StagedFolder::StagedFolder(const QString &target, const ClusterWork &work)
             m_target);
     const QJsonObject owner = ownerOf(work);
     m_others = kOwner + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
-    const QJsonObject other = ownerIn(readFile(m_target + u'/' + kRecord).value_or(QByteArray()));
+    const QJsonObject other = ownerIn(recordIn(m_target));
     if (!m_state || other.isEmpty() || areOnePlan(owner, other))
+        return;
+    m_replacesOtherPlan = otherPlan == OtherPlanFiles::Replace;
+    if (m_replacesOtherPlan)
         return;
     const QString file = other[u"file"_s].toString();
     m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
@@ -235,11 +255,14 @@ Result<> StagedFolder::checkPlaces() const
     return {};
 }
 
-/// Whether somebody edited what stands in the place of a file that add() wrote.
-bool StagedFolder::isEdited(const QString &name, const QByteArray &olderRecord) const
+/// Returns whether the existing file `name` was edited, or was not created by this plan.
+bool StagedFolder::mustKeep(const QString &name, const QByteArray &olderRecord) const
 {
-    if (!m_record.contains(recordedName(name)))
-        return false; // before a whole pack is read
+    if (name == kRecord)
+        return false;
+    if (!m_record.contains(recordedName(name))) // Bundles have no hash: they can be very large.
+        return QFileInfo::exists(m_target + u'/' + name) &&
+               !olderRecord.contains(recordedName(name));
     const Result<QByteArray> there = readFile(m_target + u'/' + name);
     const QByteArray line = recordLine(name, there.value_or(QByteArray()));
     return there && !m_record.contains(line) && !olderRecord.contains(line);
@@ -266,7 +289,7 @@ Result<QStringList> StagedFolder::place()
         return tl::unexpected(m_state.error());
     if (const Result<> free = checkPlaces(); !free)
         return tl::unexpected(free.error());
-    const QByteArray older = readFile(m_target + u'/' + kRecord).value_or(QByteArray());
+    const QByteArray older = recordIn(m_target);
     std::list<CreatedFolder> made; // the inner ones go first
     for (const QString &folder : subfolders()) {
         made.emplace_front(m_target + u'/' + folder);
@@ -275,7 +298,7 @@ Result<QStringList> StagedFolder::place()
     Placement placement(newFolder(), oldFolder(), m_target);
     QStringList paths;
     for (const QString &name : std::as_const(m_names)) {
-        const bool edited = isEdited(name, older);
+        const bool edited = mustKeep(name, m_replacesOtherPlan ? QByteArray() : older);
         if (const Result<> placed = placement.place(name, edited); !placed)
             return tl::unexpected(placed.error());
         paths.append(m_target + u'/' + name);

@@ -23,6 +23,7 @@ struct ClusterWork {
     const ProductProfile *profile = nullptr;
     QString planFile = {};  ///< empty if the plan was not saved
     bool isPreview = false; ///< nothing is written: no NodeChanges::objection counts
+    QString draftId = {};   ///< Identifies a plan that has no file, for as long as it is open.
 };
 
 /// Why a pack that can be read is not one of the product; nothing if it is.

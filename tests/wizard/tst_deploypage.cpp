@@ -170,6 +170,69 @@ private slots:
         }
     }
 
+    void files_of_another_plan_are_replaced_only_after_confirmation_data()
+    {
+        QTest::addColumn<bool>("isAnsible");
+        QTest::addColumn<QString>("privateFile");
+        QTest::newRow("bundles") << false << u"receiver1.zip"_s;
+        QTest::newRow("playbooks") << true << u"group_vars/all/vault.yml"_s;
+    }
+
+    void files_of_another_plan_are_replaced_only_after_confirmation()
+    {
+        QFETCH(bool, isAnsible);
+        QFETCH(QString, privateFile);
+        SampleWizard sample;
+        const QString out = sample.path(u"out"_s);
+        ClusterPlan plan = sample.driver.session().plan();
+        plan.source = sample.driver.session().resolved(plan.source);
+        if (isAnsible)
+            sample.driver.click(u"ansibleTargetCheck"_s);
+        sample.driver.fill(isAnsible ? u"ansibleFolderEdit"_s : u"writeFolderEdit"_s, out);
+        const auto create = [&](const QString &password) {
+            sample.driver.session().setSecrets(
+                {{kDatabasePasswordName, password}, {kSvnPasswordName, password}});
+            QTRY_VERIFY(sample.page()->isComplete());
+            QVERIFY(!sample.page()->validatePage());
+            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kComputing);
+        };
+        const QStringList &questions = sample.driver.dialogs().confirmations;
+
+        sample.driver.session().start(plan, true);
+        create(u"first"_s);
+        create(u"corrected"_s);
+        QCOMPARE(questions.size(), 0);
+        QFile file(out + u'/' + privateFile);
+        QVERIFY(file.open(QIODevice::Append) && file.write("# first\n") > 0);
+        file.close();
+        const QMap<QString, QByteArray> first = filesIn(out);
+
+        sample.driver.session().start(plan, true); // Another new plan for the same hosts.
+        sample.driver.dialogs().yesAnswer = false;
+        create(u"second"_s);
+        QCOMPARE(questions.size(), 1);
+        QCOMPARE(filesIn(out), first);
+
+        sample.driver.dialogs().yesAnswer = true;
+        create(u"second"_s);
+        const QMap<QString, QByteArray> second = filesIn(out);
+        QVERIFY(second[privateFile] != first[privateFile]);
+        QCOMPARE(second[privateFile + u'~'], first[privateFile]);
+    }
+
+    void bundle_of_unknown_origin_is_replaced_only_after_confirmation()
+    {
+        SampleWizard sample;
+        QVERIFY(QFile::copy(sample.plan, sample.path(u"receiver1.zip"_s)));
+        sample.driver.fill(u"writeFolderEdit"_s, sample.m_folder.path());
+        sample.givePasswords();
+        QTRY_VERIFY(sample.page()->isComplete());
+        sample.page()->validatePage();
+        QCOMPARE(sample.driver.dialogs().confirmations.size(), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
+        QVERIFY(QFileInfo::exists(sample.path(u"receiver1.zip~"_s)));
+    }
+
     void missingPasswordsAreAskedFor()
     {
         SampleWizard sample;

@@ -40,10 +40,11 @@ QList<DeployRow> AnsibleTarget::rows() const
             {.name = u"cluster/"_s, .files = changes().preview().clusterFiles}};
 }
 
-DeployTarget::Work AnsibleTarget::work(const QString &folder) const
+DeployTarget::Work AnsibleTarget::work(const QString &folder, OtherPlanFiles otherPlan) const
 {
-    return [input = workOf(session()), folder](const Progress &progress) -> Result<QStringList> {
-        return writeAnsible(input, folder, progress).map([](const WrittenExport &files) {
+    return [input = workOf(session()), folder,
+            otherPlan](const Progress &progress) -> Result<QStringList> {
+        return writeAnsible(input, folder, progress, otherPlan).map([](const WrittenExport &files) {
             return files.paths;
         });
     };

@@ -77,13 +77,13 @@ QList<DeployRow> BundlesTarget::rows() const
     return rows;
 }
 
-DeployTarget::Work BundlesTarget::work(const QString &folder) const
+DeployTarget::Work BundlesTarget::work(const QString &folder, OtherPlanFiles otherPlan) const
 {
     const bool isWhole = m_whole->isChecked() && m_whole->isEnabled();
-    return [input = workOf(session()), folder,
+    return [input = workOf(session()), folder, otherPlan,
             isWhole](const Progress &progress) -> Result<QStringList> {
         return writeBundles(input, folder, progress,
-                            isWhole ? BundleKind::WholePack : BundleKind::ChangedFiles)
+                            isWhole ? BundleKind::WholePack : BundleKind::ChangedFiles, otherPlan)
             .map([](const WrittenExport &written) { return written.paths; });
     };
 }

@@ -22,7 +22,7 @@ public:
 
 protected:
     QList<DeployRow> rows() const override;
-    Work work(const QString &folder) const override;
+    Work work(const QString &folder, OtherPlanFiles otherPlan) const override;
     DeployMessage planned() const override;
     DeployMessage written(const QString &size) const override;
 

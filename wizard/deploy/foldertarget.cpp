@@ -109,15 +109,34 @@ void FolderTarget::remedy()
     emit page().stepRequested(m_changes.stepToFix());
 }
 
+void FolderTarget::confirm(const std::function<void(bool)> &answer)
+{
+    QStringList names;
+    for (const DeployRow &row : rows())
+        names.append(row.name);
+    const bool mustAsk = containsForeignFiles(folder(), workOf(session()), names);
+    m_otherPlan = mustAsk ? OtherPlanFiles::Replace : OtherPlanFiles::Refuse;
+    if (!mustAsk)
+        return answer(true);
+    page().dialogs().confirm(
+        tr("Replace files that this plan did not create?"),
+        tr("%1 already contains such files. To keep them in place, choose another folder.")
+                .arg(folder()) +
+            u' ' + tr("Replaced files are kept, with ~ at the end of their names."),
+        tr("&Replace files"), tr("Cancel"), answer);
+}
+
 void FolderTarget::start()
 {
-    m_proposed = m_folder->text();
     QVariantMap folders = QSettings().value(folderKey(*m_folder)).toMap();
     folders.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    if (!session().filePath().isEmpty())
+    // An unsaved plan cannot remember its folder, so the text must stay the user's own choice.
+    if (!session().filePath().isEmpty()) {
+        m_proposed = m_folder->text();
         folders.insert(session().filePath(), m_proposed);
+    }
     QSettings().setValue(folderKey(*m_folder), folders);
-    startWork(work(folder())); // which asks the fields
+    startWork(work(folder(), m_otherPlan)); // which asks the fields
     m_fields->setEnabled(false);
 }
 

@@ -2,6 +2,7 @@
 
 #include "deploy/deploymodel.h"
 #include "deploy/deploytarget.h"
+#include "export/stagedfolder.h"
 
 class QGridLayout;
 class QLineEdit;
@@ -37,6 +38,7 @@ public:
     QString reasonNotReady() const override;
     DeployMessage ready() const override;
     void remedy() override;
+    void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
     QString showProgress(int done) override;
     int count() const override { return int(plan().nodes.size()); }
@@ -47,7 +49,7 @@ protected:
     /// What will be in the folder, without its state.
     virtual QList<DeployRow> rows() const = 0;
     /// Writes into `folder`.
-    virtual Work work(const QString &folder) const = 0;
+    virtual Work work(const QString &folder, OtherPlanFiles otherPlan) const = 0;
     virtual DeployMessage planned() const = 0;
     /// `size`: of all that was written, in words.
     virtual DeployMessage written(const QString &size) const = 0;
@@ -70,6 +72,8 @@ private:
     QLineEdit *m_folder = nullptr;
     QString m_proposed; ///< what stands in it unless the user chose another
     PlanTable *m_table;
+    OtherPlanFiles m_otherPlan =
+        OtherPlanFiles::Refuse; ///< Decided by confirm(), for the next start().
 };
 
 } // namespace das

@@ -79,6 +79,7 @@ ClusterWork workOf(const PlanSession &session)
 {
     ClusterWork work{session.plan(), session.secrets(), session.resolved(session.plan().source),
                      session.profile(), session.filePath()};
+    work.draftId = session.draftId();
     for (DatabaseConnection &connection : work.plan.connections)
         connection.driverJar = session.resolved(connection.driverJar);
     for (QString &jar : work.plan.deploymentSync.clientJars)

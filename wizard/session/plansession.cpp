@@ -16,6 +16,7 @@
 #include <QRegularExpression>
 #include <QStringTokenizer>
 #include <QUndoCommand>
+#include <QUuid>
 
 #include <utility>
 
@@ -231,6 +232,7 @@ void PlanSession::start(const ClusterPlan &plan, bool modified, const QString &f
     if (modified)
         m_undoStack.resetClean();
     m_filePath = filePath;
+    m_draftId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_fileBytes =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
     m_savedAt = {};

@@ -67,6 +67,8 @@ public:
 
     /// The plan's file; empty if it has none yet.
     const QString &filePath() const { return m_filePath; }
+    /// Returns an ID that is new for each plan that is started or opened. See ClusterWork::draftId.
+    QString draftId() const { return m_draftId; }
     /// The file's name without its suffix, or "New plan".
     QString name() const;
     /// Whether the plan was begun since the program started.
@@ -120,6 +122,7 @@ private:
     Secrets m_secrets;
     QUndoStack m_undoStack;
     QString m_filePath;
+    QString m_draftId;
     QByteArray m_fileBytes; ///< as they were read or written last
     QDateTime m_savedAt;
     QSet<QString> m_visited;
