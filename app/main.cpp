@@ -49,10 +49,6 @@ QStringList pageIds()
     return ids;
 }
 
-/// Pages that became parts of others, and the key of the plan file that each began with.
-const QHash<QString, QString> kFormerPages{{u"product"_s, u"source"_s},
-                                           {u"cluster"_s, u"cluster/domain"_s}};
-
 constexpr std::chrono::minutes kRingPatience(2); // that unlocking the keyring may take
 constexpr int kPatience = 10000;                 // ms that a page may take to show everything
 
@@ -133,7 +129,7 @@ int main(int argc, char *argv[])
         return print(QApplication::applicationName() + u' ' + QApplication::applicationVersion() +
                      u'\n');
     parser.process(application); // --help-all
-    if (parser.isSet(page) && !(pageIds() + kFormerPages.keys()).contains(parser.value(page)))
+    if (parser.isSet(page) && !pageIds().contains(parser.value(page)))
         return complain(das::Text::tr("Unknown page %1. Pages: %2.").arg(parser.value(page), pages),
                         ExitUsage);
 
@@ -149,9 +145,7 @@ int main(int argc, char *argv[])
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshots))
         return writeScreenshots(wizard, parser.value(screenshots));
-    if (kFormerPages.contains(parser.value(page)))
-        wizard.goToField(kFormerPages.value(parser.value(page)));
-    else if (parser.isSet(page))
+    if (parser.isSet(page))
         wizard.goToStep(parser.value(page));
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
         // What takes long to draw, and what has a library of its own.

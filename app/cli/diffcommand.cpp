@@ -45,11 +45,7 @@ void showSides(const QList<NodePlan> &nodes, CommandContext &context)
             context.message(Text::tr("%1: not deployed to %2")
                                 .arg(node.id, node.home.isEmpty() ? u"-"_s : node.home));
         for (const WrittenFile &file : *files) {
-            if (!file.written)
-                return context.stop(ExitFailure, {Text::tr("was edited after apply.sh deployed it; "
-                                                           "the deployed version is not available"),
-                                                  node.home + u'/' + file.path});
-            const QByteArray &written = *file.written;
+            const QByteArray &written = file.written;
             const auto isBinary = file.stock.contains('\0') || written.contains('\0');
             show(node.id, {file.path, file.stock, written, {}, file.isNew, isBinary, {}},
                  {u"stock"_s, u"written"_s});

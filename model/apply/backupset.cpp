@@ -140,7 +140,7 @@ Result<QList<BackupSet>> backupSets(const QString &home)
         if (const Result<> readable = checkReadable(folder.filePath(name)); !readable)
             return tl::unexpected(readable.error());
         if (!folder.exists(name + u"/list"_s))
-            continue; // an earlier version ended before it touched the home
+            continue; // Removing this backup was interrupted.
         const Result<BackupSet> set = readSet(home, name);
         if (!set)
             return tl::unexpected(set.error());

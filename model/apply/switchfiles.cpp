@@ -125,9 +125,7 @@ Result<> turnLink(const BackupSet &set, FileVersion version)
 {
     const SavedLink &link = set.link;
     const bool isWanted = link.goes == (version == FileVersion::Saved);
-    if (link.target.isEmpty() && isWanted)
-        return {}; // none, or one of an earlier version
-    if (isWanted == leadsInto(link.path, set.home))
+    if (link.path.isEmpty() || isWanted == leadsInto(link.path, set.home))
         return {};
     if (isWanted && !QFile::link(link.target, link.path))
         return fail(Text::tr("cannot create a symbolic link to %1").arg(link.target), link.path);

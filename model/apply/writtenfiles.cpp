@@ -6,7 +6,6 @@
 #include "support/fileio.h"
 #include "support/posixfile.h"
 
-#include <QFileInfo>
 #include <QMap>
 
 #include <algorithm>
@@ -50,10 +49,8 @@ Result<WrittenFile> sidesOf(const QList<FileRevision> &runs)
     }
     if (done && file.isThere)
         done = read(now, file.now);
-    if (done && QFileInfo::exists(written))
-        done = read(written, file.written.emplace());
-    else if (last.after.isEmpty())
-        file.written.emplace();
+    if (done && !last.after.isEmpty())
+        done = read(written, file.written);
     return done ? Result<WrittenFile>(file) : tl::unexpected(done.error());
 }
 

@@ -6,8 +6,6 @@
 #include <QList>
 #include <QString>
 
-#include <optional>
-
 namespace das {
 
 /// The three sides of a file that was written into a home.
@@ -16,12 +14,12 @@ struct WrittenFile {
     /// Before the first run that is not restored, or as somebody edited it between two runs; empty
     /// where it was not there.
     QByteArray stock;
-    int stockMode = 0644;              ///< Unix permission bits
-    std::optional<QByteArray> written; ///< by the newest such run; the first apply.sh kept no copy
-    QByteArray now;                    ///< empty where it was removed
-    bool isNew = false;                ///< there was no such file before
-    bool isThere = true;               ///< there is one now
-    bool isEdited = false;             ///< what is there was written by none of the runs
+    int stockMode = 0644;  ///< Unix permission bits
+    QByteArray written;    ///< By the newest such run. Empty if that run removed the file.
+    QByteArray now;        ///< empty where it was removed
+    bool isNew = false;    ///< there was no such file before
+    bool isThere = true;   ///< there is one now
+    bool isEdited = false; ///< what is there was written by none of the runs
 };
 
 /// The files of a home that apply, or apply.sh of a bundle, wrote and that were not put back; by

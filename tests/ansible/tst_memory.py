@@ -1,6 +1,5 @@
 """What a home remembers of its cluster, and for whom. Argument: the folder of the playbooks."""
 
-import json
 import os
 import sys
 import tempfile
@@ -16,10 +15,6 @@ ansible.module_utils.__path__.append(os.path.join(sys.argv.pop(), 'module_utils'
 from ansible.module_utils import das_setup_memory as memory  # noqa: E402
 from ansible.module_utils.das_setup_run import BEGIN, present_run  # noqa: E402
 
-AXIS2 = '''<axisconfig><clustering enable="true">
-<!-- <parameter name="domain">none</parameter> -->
-<parameter name="domain">%s</parameter> <parameter name="localMemberHost">%s</parameter>
-</clustering></axisconfig>'''
 NODES = [dict(id='n1', address='192.0.2.1', home='/opt/das'), dict(id='n2', address='192.0.2.2', home='/opt/das')]
 OWN = dict(address='192.0.2.1', home='/opt/das', domain='orders')
 IDS = dict(n1='of n1')
@@ -31,10 +26,9 @@ class Memory(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         self.home = folder.name
-        for name in ('bin', 'repository/conf/axis2', 'das-setup-backup'):
+        for name in ('bin', 'das-setup-backup'):
             os.makedirs(os.path.join(self.home, name))
         self.put('bin/version.txt', '')
-        self.put('repository/conf/axis2/axis2.xml', AXIS2 % (OWN['domain'], OWN['address']))
 
     def put(self, name, text):
         with open(os.path.join(self.home, name), 'w', encoding='utf-8') as target:
@@ -64,12 +58,6 @@ class Memory(unittest.TestCase):
 
     def test_copied_home_remembers_nothing_and_a_changed_cluster_all(self):
         self.roll_out('1')
-        self.check_own()
-
-    def test_file_of_an_earlier_version_says_the_same(self):
-        self.write('1Z-1')
-        self.put('das-setup-backup/cluster.json', json.dumps(
-            dict(nodes=NODES, ids=IDS, start='sh bin/wso2server.sh start', before='', open=False, left=[])))
         self.check_own()
 
     def test_one_at_a_time(self):

@@ -24,7 +24,7 @@ import json
 import os
 
 from ansible.module_utils.das_setup_account import as_owner
-from ansible.module_utils.das_setup_own import is_own, writer_of
+from ansible.module_utils.das_setup_own import is_own
 
 
 OF_ROLLOUT = ('rollout', 'before', 'was', 'left')
@@ -60,9 +60,7 @@ def recall(home, own):
             memory = json.load(source)
     except (IOError, ValueError):
         return {}
-    with as_owner(home):
-        memory['own'] = writer_of(home, memory, own)
-    return memory if is_own(memory['own'], own) else dict(before=last_write(home))
+    return memory if 'own' in memory and is_own(memory['own'], own) else dict(before=last_write(home))
 
 
 def remember(home, memory):
