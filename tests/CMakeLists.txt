@@ -20,7 +20,7 @@ endif()
 # What every test includes, compiled once; its definitions may be no more than those of each test.
 set(DAS_TEST_HEADERS
     <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QProcess>
-    <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional> <tl/expected.hpp>)
+    <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional>)
 # As libraries are: the programs here use headers that were precompiled for one.
 add_compile_options(-fPIC)
 add_library(das_testheaders STATIC support/treesnapshot.cpp)

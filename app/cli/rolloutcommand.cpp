@@ -210,6 +210,8 @@ void runRollout(CommandContext &context)
     if (!end)
         return context.stop(end.error());
     printNodes(end->nodes, kind, context);
+    if (!end->warning.isEmpty())
+        context.message(end->warning);
     if (std::ranges::any_of(end->nodes, staysOut))
         context.message(Text::tr(
             "To start the stopped nodes again, run `das-setup rollout` with the previous plan"));

@@ -11,6 +11,7 @@
 
 #include <array>
 #include <optional>
+#include <tuple>
 
 namespace das {
 
@@ -72,15 +73,19 @@ AsOwner::AsOwner(const QStringList &homes)
     const QList<gid_t> groups = groupsOf(*home);
     setOwnGroups(groups);
     m_group = gid_t(::setfsgid(groups.first()));
-    ::setfsuid(home->st_uid);
+    // These calls return the previous ID even if they fail, so only a second call shows a failure.
+    std::ignore = ::setfsuid(home->st_uid);
+    m_hasFailed = uid_t(::setfsuid(uid_t(-1))) != home->st_uid ||
+                  gid_t(::setfsgid(gid_t(-1))) != groups.first();
 }
 
 AsOwner::~AsOwner()
 {
     if (!m_isRoot)
         return;
-    ::setfsuid(0);
-    ::setfsgid(m_group);
+    // A thread may always return to the IDs of its process.
+    std::ignore = ::setfsuid(0);
+    std::ignore = ::setfsgid(m_group);
     setOwnGroups(m_groups);
 }
 

@@ -16,7 +16,12 @@ public:
     ~AsOwner();
     Q_DISABLE_COPY_MOVE(AsOwner)
 
+    /// Returns true if this thread is root and the system refused the switch, for example in a
+    /// container without CAP_SETUID. Nothing may be written into the homes then.
+    bool hasFailed() const { return m_hasFailed; }
+
 private:
+    bool m_hasFailed = false;
     bool m_isRoot = false; ///< and becomes root again
     gid_t m_group = 0;
     QList<gid_t> m_groups;

@@ -1,5 +1,6 @@
 #include "apply/homelock.h"
 
+#include "apply/asowner.h"
 #include "apply/backupset.h"
 #include "support/posixfile.h"
 #include "support/text.h"
@@ -10,6 +11,7 @@
 
 #include <cerrno>
 #include <csignal>
+#include <tuple>
 #include <utility>
 
 #include <unistd.h>
@@ -79,6 +81,10 @@ Result<> checkOwner(const QString &home, const QString &written)
 
 Result<HomeLock> HomeLock::take(const QString &home)
 {
+    if (AsOwner({home}).hasFailed())
+        return fail(
+            Text::tr("root cannot switch to the owner of this folder; run das-setup as that user"),
+            home);
     const QString backups = backupFolder(home);
     if (const Result<> free = checkLinks(backups); !free)
         return tl::unexpected(free.error());
@@ -97,7 +103,8 @@ Result<HomeLock> HomeLock::take(const QString &home)
     if (done)
         done = checkOwner(home, lock + u'/' + own);
     if (!done) {
-        removeFile(lock + u'/' + own);
+        // An entry that stays is removed by the next run, once this process has ended.
+        std::ignore = removeFile(lock + u'/' + own);
         QDir().rmdir(lock);
         QDir().rmdir(backups); // whoever may write here would not get in
         return tl::unexpected(done.error());
@@ -106,7 +113,7 @@ Result<HomeLock> HomeLock::take(const QString &home)
     for (const QString &entry : entriesOf(lock)) {
         if (entry == own)
             continue;
-        removeFile(lock + u'/' + own);
+        std::ignore = removeFile(lock + u'/' + own); // as above
         return busy(home, entry);
     }
     return HomeLock(home);

@@ -13,6 +13,8 @@
 #include <QJsonObject>
 #include <QSet>
 
+#include <tuple>
+
 namespace das {
 
 namespace {
@@ -108,8 +110,10 @@ Error undo(QList<BackupSet> &sets, Error error)
         return error;
     }
     for (BackupSet &set : sets) {
+        // A set without a name is removed with the lock. If renaming fails, the files are restored
+        // all the same, and `das-setup restore` closes the set that is left.
         if (!set.name.isEmpty())
-            renameSet(set, {}); // and so it goes with the lock
+            std::ignore = renameSet(set, {});
     }
     return error;
 }

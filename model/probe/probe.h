@@ -4,14 +4,13 @@
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
 #include "support/longwork.h"
+#include "support/result.h"
 
 #include <QElapsedTimer>
 #include <QJsonObject>
 #include <QMap>
 #include <QString>
 #include <QStringList>
-
-#include <tl/expected.hpp>
 
 #include <chrono>
 #include <functional>

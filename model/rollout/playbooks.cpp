@@ -69,8 +69,8 @@ Playbooks::Playbooks(const ClusterWork &work, const RolloutAccess &access, const
 
 Result<> Playbooks::write(const ClusterWork *work)
 {
-    if (!m_folder.isValid())
-        return fail(m_folder.errorString(), m_folder.path());
+    if (!m_folder.check())
+        return m_folder.check();
     const Result<> written =
         work == nullptr ? writePlaybooks(m_work, m_folder.path())
                         : writeAnsible(*work, m_folder.path()).map([](const WrittenExport &) {});

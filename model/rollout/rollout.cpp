@@ -84,13 +84,16 @@ Result<RolloutEnd> survey(Playbooks &playbooks, const ClusterWork &work, bool is
 }
 
 /// A failure is none of the deployment: the plan then keeps its older snapshots.
-void keepSnapshotsCurrent(Playbooks &playbooks, const ClusterPlan &plan)
+Result<> keepSnapshotsCurrent(Playbooks &playbooks, const ClusterPlan &plan)
 {
     if (std::ranges::all_of(plan.nodes, &QString::isEmpty, &NodePlan::snapshot))
-        return;
-    playbooks.takeSnapshots(playbooks.reachedNodes()).and_then([&plan](const QString &folder) {
-        return folder.isEmpty() ? Result<>() : renewSnapshots(plan, folder);
-    });
+        return {};
+    return playbooks.takeSnapshots(playbooks.reachedNodes())
+        .and_then([&plan](const QString &folder) -> Result<> {
+            if (folder.isEmpty())
+                return fail(Text::tr("not all nodes returned a snapshot"));
+            return renewSnapshots(plan, folder);
+        });
 }
 
 /// Without a preparation nobody knows whether a new password is valid: servers restart one by one.
@@ -134,9 +137,13 @@ Result<RolloutEnd> follow(Playbooks &playbooks, const ClusterWork &work, Rollout
         if (!end || !end->isDone)
             return end;
     }
-    const RolloutEnd done = playbooks.end(true);
-    if (!schedule->stages.isEmpty())
-        keepSnapshotsCurrent(playbooks, work.plan);
+    RolloutEnd done = playbooks.end(true);
+    if (schedule->stages.isEmpty())
+        return done;
+    if (const Result<> renewed = keepSnapshotsCurrent(playbooks, work.plan); !renewed)
+        done.warning = Text::tr("The snapshots of the plan were not updated (%1). Import the "
+                                "cluster again to update them.")
+                           .arg(renewed.error().text());
     return done;
 }
 

@@ -48,6 +48,7 @@ struct RolloutEnd {
     bool isDone = false;       ///< of all nodes
     qsizetype leaving = 0;     ///< nodes that wait for somebody to agree that they are taken out
     QString other = {};        ///< who began a deployment elsewhere, and may still be at it
+    QString warning = {};      ///< A problem for the user that did not make the deployment fail.
 };
 
 /// Told the nodes at each change, and now and then; false ends the run after the step under way: no

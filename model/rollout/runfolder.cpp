@@ -44,12 +44,18 @@ void removeAbandoned()
 RunFolder::RunFolder() : m_folder(QDir::temp().filePath(kTemplate))
 {
     removeAbandoned();
+    m_state = lockAndMark();
+}
+
+Result<> RunFolder::lockAndMark()
+{
     if (!m_folder.isValid())
-        return;
+        return fail(m_folder.errorString(), QDir::tempPath());
     // Ansible inherits it, and ends its step when this process is killed.
     m_lock = ::open(QFile::encodeName(path()).constData(), O_RDONLY);
-    if (m_lock >= 0 && ::flock(m_lock, LOCK_EX | LOCK_NB) == 0)
-        writeFile(filePath(kMark), {}, kPrivateFile);
+    if (m_lock < 0 || ::flock(m_lock, LOCK_EX | LOCK_NB) != 0)
+        return fail(qt_error_string(), path());
+    return writeFile(filePath(kMark), {}, kPrivateFile);
 }
 
 bool isRunUnderWay(const QString &folder)

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "support/result.h"
+
 #include <QTemporaryDir>
 
 namespace das {
@@ -13,13 +15,17 @@ public:
     RunFolder(const RunFolder &) = delete;
     RunFolder &operator=(const RunFolder &) = delete;
 
-    bool isValid() const { return m_lock >= 0; }
-    QString errorString() const { return m_folder.errorString(); }
+    /// Fails if the folder could not be created, locked or marked. Write no passwords into it then:
+    /// the next run removes only marked folders.
+    const Result<> &check() const { return m_state; }
     QString path() const { return m_folder.path(); }
     QString filePath(const QString &name) const { return m_folder.filePath(name); }
 
 private:
+    Result<> lockAndMark();
+
     QTemporaryDir m_folder;
+    Result<> m_state;
     int m_lock = -1; ///< held by this process and by those that it starts
 };
 

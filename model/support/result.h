@@ -4,6 +4,14 @@
 
 #include <QString>
 
+// Makes the compiler report an ignored Result, which older versions of tl::expected do not ask for.
+// To discard a Result on purpose, assign it to std::ignore and say why. Include this header
+// instead of tl/expected.hpp, because the attribute must precede the definition.
+namespace tl {
+template <class T, class E>
+class [[nodiscard]] expected;
+} // namespace tl
+
 #include <tl/expected.hpp>
 
 namespace das {

@@ -20,6 +20,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QList<Property> entries = propertiesOf(*source);
     if (place < entries.size())
         op.at = entries[place].key;
-    fuzz::checkedEdit(DocumentKind::Properties, *source, op);
+    // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
+    std::ignore = fuzz::checkedEdit(DocumentKind::Properties, *source, op);
     return 0;
 }

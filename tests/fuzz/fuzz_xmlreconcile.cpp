@@ -49,6 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
             op.after = test::pathTo(*index, children[sibling]).text();
     }
     op.at = place.text();
-    fuzz::checkedEdit(DocumentKind::Xml, *source, op);
+    // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
+    std::ignore = fuzz::checkedEdit(DocumentKind::Xml, *source, op);
     return 0;
 }

@@ -134,7 +134,8 @@ private slots:
     void a_kill_at_any_call_leaves_what_restore_makes_old()
     {
         int point = 1;
-        for (; isKilled(PointFault::Kill, point, [this] { applyToHomes(changes(), {}); });
+        for (; isKilled(PointFault::Kill, point,
+                        [this] { std::ignore = applyToHomes(changes(), {}); });
              point += kStep) {
             const Result<RestoreOutcome> restored =
                 restoreHomes(pathsOf(changes()), EditedFiles::Refuse);
@@ -150,7 +151,8 @@ private slots:
     void a_kill_at_any_call_leaves_what_a_second_apply_makes_new()
     {
         int point = 1;
-        for (; isKilled(PointFault::Kill, point, [this] { applyToHomes(changes(), {}); });
+        for (; isKilled(PointFault::Kill, point,
+                        [this] { std::ignore = applyToHomes(changes(), {}); });
              point += kStep) {
             QVERIFY_OK(recoverHomes(pathsOf(changes())));
             if (!isNew()) {
@@ -169,7 +171,9 @@ private slots:
     void a_kill_at_any_call_of_restore_leaves_what_restore_ends()
     {
         QVERIFY_OK(applyToHomes(changes(), {}));
-        const auto restore = [this] { restoreHomes(pathsOf(changes()), EditedFiles::Refuse); };
+        const auto restore = [this] {
+            std::ignore = restoreHomes(pathsOf(changes()), EditedFiles::Refuse);
+        };
         for (int point = 1; isKilled(PointFault::Kill, point, restore); point += kStep) {
             QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
             QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));

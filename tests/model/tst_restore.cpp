@@ -9,6 +9,13 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <array>
+#include <future>
+
+#include <linux/capability.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
 using namespace Qt::StringLiterals;
 
 namespace das {
@@ -87,6 +94,28 @@ private slots:
         QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
         QCOMPARE(test::differenceOf(tree(), one), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
+    }
+
+    void root_that_cannot_become_the_owner_changes_nothing()
+    {
+        if (::geteuid() != 0)
+            QSKIP("only root switches to the owner of a folder");
+        write("one\n", false);
+        const uid_t owner = 54321;
+        QCOMPARE(::chown(qPrintable(homes().first()), owner, owner), 0);
+        QCOMPARE(::chown(qPrintable(ownerModel(homes().first())), owner, owner), 0);
+        // Capabilities belong to a thread, so the other tests keep theirs.
+        const auto restoreWithoutSetuid = [this]() -> Result<RestoreOutcome> {
+            __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
+            std::array<__user_cap_data_struct, _LINUX_CAPABILITY_U32S_3> capabilities{};
+            ::syscall(SYS_capget, &header, capabilities.data());
+            capabilities[0].effective &= ~CAP_TO_MASK(CAP_SETUID);
+            ::syscall(SYS_capset, &header, capabilities.data());
+            return restoreHomes({homes().first()}, EditedFiles::Refuse);
+        };
+        QVERIFY_ERROR(std::async(std::launch::async, restoreWithoutSetuid).get(),
+                      u"cannot switch to the owner"_s);
+        QCOMPARE(readFile(homes().first() + kConfig).value(), "one\n");
     }
 
 private:

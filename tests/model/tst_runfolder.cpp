@@ -4,6 +4,7 @@
 #include <QDir>
 #include <QTest>
 
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -22,8 +23,9 @@ private slots:
         const pid_t killed = ::fork();
         if (killed == 0) {
             const RunFolder folder;
-            writeFile(folder.filePath(u"password"_s), "secret", kPrivateFile);
-            ::_exit(0); // without its destructor
+            const Result<> written =
+                writeFile(folder.filePath(u"password"_s), "secret", kPrivateFile);
+            ::_exit(written ? 0 : 1); // without its destructor
         }
         QCOMPARE(::waitpid(killed, nullptr, 0), killed);
         const QDir left(temporary.path());
@@ -32,11 +34,28 @@ private slots:
 
         const RunFolder first;
         const RunFolder second;
-        QVERIFY(first.isValid() && second.isValid());
+        QVERIFY(first.check() && second.check());
         QStringList expected{u"das-setup-orders"_s, QDir(first.path()).dirName(),
                              QDir(second.path()).dirName()};
         expected.sort();
         QCOMPARE(left.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name), expected);
+    }
+
+    void folder_that_cannot_be_marked_reports_an_error()
+    {
+        const QTemporaryDir temporary(QDir::currentPath() + u"/runfolder-XXXXXX"_s);
+        qputenv("TMPDIR", temporary.path().toLocal8Bit());
+        rlimit original{};
+        QCOMPARE(::getrlimit(RLIMIT_NOFILE, &original), 0);
+        // The lock takes the last free file descriptor, so none is left for the mark.
+        const int lastDescriptor = ::dup(STDOUT_FILENO);
+        ::close(lastDescriptor);
+        const rlimit lowered{rlim_t(lastDescriptor) + 1, original.rlim_max};
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &lowered), 0);
+        const RunFolder folder;
+        QCOMPARE(::setrlimit(RLIMIT_NOFILE, &original), 0);
+        QVERIFY(!folder.check());
+        QCOMPARE(folder.check().error().file, folder.filePath(u"of-a-run"_s));
     }
 };
 

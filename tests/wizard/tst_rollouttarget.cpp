@@ -1,6 +1,7 @@
 #include "deploy/deploypage.h"
 #include "deploy/rolloutmarker.h"
 #include "deploy/rolloutmodel.h"
+#include "review/changesjob.h"
 #include "session/deploymentstate.h"
 #include "support/clirun.h"
 #include "support/fileio.h"
@@ -31,6 +32,7 @@ here=$(dirname "$0")
 touch "$here/connected"
 [ "$1" != survey.yml ] || [ ! -e "$here/survey" ] || exec cat "$here/survey"
 case $1 in
+snapshot.yml) exit 1 ;;
 check.yml)
     cat "$here/check.yml"
     ! grep -q '"failed"' "$here/check.yml"
@@ -459,6 +461,20 @@ private slots:
             R"({"open": true, "by": {"who": "admin@elsewhere", "folder": "/none", "since": "today"}})");
         QCOMPARE(question, u"Replace the unfinished deployment?"_s);
         QVERIFY(!sample.page()->holdsWindow());
+    }
+
+    void failure_to_update_the_snapshots_is_reported()
+    {
+        WizardWithAnsible sample(false);
+        ClusterWork work = workOf(sample.driver.session());
+        work.plan.nodes.first().snapshot = sample.path(u"receiver1.snapshot"_s);
+        sample.say(u"back"_s);
+        const Result<RolloutEnd> end = rollout(work, RolloutKind::PutBack, {},
+                                               [](const QList<NodeProgress> &) { return true; });
+        QVERIFY_OK(end);
+        QVERIFY(end->isDone);
+        QVERIFY2(end->warning.contains(u"snapshots of the plan were not updated"_s),
+                 qPrintable(end->warning));
     }
 
     void withoutAnsibleItSaysHowToInstallIt()

@@ -14,6 +14,19 @@
 
 namespace das {
 
+namespace {
+
+DeployMessage withWarning(DeployMessage message, const QString &warning)
+{
+    if (!warning.isEmpty()) {
+        message.icon = u"warning"_s;
+        message.detail += u' ' + warning;
+    }
+    return message;
+}
+
+} // namespace
+
 RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"rollout"_s, tr("Over SSH"),
@@ -263,11 +276,11 @@ void RolloutTarget::finish()
         kind == RolloutKind::PutBack ? !end->isDone : countAt(RolloutStep::Configured) > 0;
     if (end->isDone && kind == RolloutKind::PutBack) {
         m_look->forget();
-        return emit finished(DeployPhase::Stopped, putBack());
+        return emit finished(DeployPhase::Stopped, withWarning(putBack(), end->warning));
     }
     if (end->isDone) {
         m_isTold = false;
-        return emit finished(DeployPhase::Written, rolledOut());
+        return emit finished(DeployPhase::Written, withWarning(rolledOut(), end->warning));
     }
     m_takesOver = !end->other.isEmpty();
     if (m_takesOver)

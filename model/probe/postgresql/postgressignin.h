@@ -6,8 +6,6 @@
 
 #include <QByteArray>
 
-#include <tl/expected.hpp>
-
 namespace das {
 
 /// How a server wants an account to prove itself: the codes of its first answer.
