@@ -18,13 +18,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     }
     const QString text = QString::fromUtf8(bytes);
     mySqlVersion(text);
-    tlsModeOf(text);
+    mySqlTlsMode(text);
     const QStringList lines = text.split(u'\n');
     const QList<MySqlGrant> grants = parseGrants(lines);
-    for (const GrantNames names :
-         {GrantNames{}, GrantNames{true, false}, GrantNames{false, true}}) {
-        const QStringList missing = missingRights(grants, lines.last(), rightsForTables(), names);
-        fuzz::require(missing.size() <= rightsForTables().size(),
+    for (const GrantMatching names :
+         {GrantMatching{}, GrantMatching{true, false}, GrantMatching{false, true}}) {
+        const QStringList missing =
+            missingPrivileges(grants, lines.last(), requiredTablePrivileges(), names);
+        fuzz::require(missing.size() <= requiredTablePrivileges().size(),
                       u"no right is missing that is not needed"_s);
     }
     return 0;

@@ -53,7 +53,7 @@ private slots:
         QCOMPARE(read->versionText, u"8.0.36"_s);
         QCOMPARE(read->authPlugin, u"caching_sha2_password"_s);
         QVERIFY(read->offersTls);
-        QVERIFY(read->version.isMySqlFrom(8, 0));
+        QVERIFY(read->version.isMySqlAtLeast(8, 0));
         QVERIFY(!parseGreeting(greeting("8.0.36", false, "x"))->offersTls);
     }
 
@@ -62,7 +62,7 @@ private slots:
         const Result<MySqlGreeting> read =
             parseGreeting("\xff\x69\x04Host '10.0.0.9' is blocked"_ba);
         QVERIFY_OK(read);
-        QCOMPARE(read->refusal, 1129U);
+        QCOMPARE(read->refusalCode, 1129U);
         QCOMPARE(read->refusalReason, u"Host '10.0.0.9' is blocked"_s);
         QCOMPARE(parseGreeting("\xff\x10\x04#08004Too many connections"_ba)->refusalReason,
                  u"Too many connections"_s);
@@ -104,7 +104,7 @@ private slots:
         QTest::addColumn<QStringList>("lines");
         QTest::addColumn<QString>("database");
         QTest::addColumn<QString>("missing");
-        const QString all = rightsForTables().join(u',');
+        const QString all = requiredTablePrivileges().join(u',');
         QTest::newRow("nothing but a login")
             << QStringList{u"GRANT USAGE ON *.* TO `das`@`%`"_s} << u"regdb"_s << all;
         QTest::newRow("everything") << QStringList{u"GRANT ALL PRIVILEGES ON *.* TO `r`@`%` WITH "
@@ -170,7 +170,8 @@ private slots:
     {
         QFETCH(const QStringList, lines);
         QFETCH(const QString, database);
-        QTEST(missingRights(parseGrants(lines), database, rightsForTables(), {}).join(u','),
+        QTEST(missingPrivileges(parseGrants(lines), database, requiredTablePrivileges(), {})
+                  .join(u','),
               "missing");
     }
 
@@ -210,7 +211,7 @@ private slots:
     void url_options_tell_about_encryption()
     {
         QFETCH(const QString, options);
-        const TlsMode tlsMode = tlsModeOf(options);
+        const TlsMode tlsMode = mySqlTlsMode(options);
         QTEST(int(tlsMode.use), "use");
         QTEST(tlsMode.checksCertificate, "checks");
     }

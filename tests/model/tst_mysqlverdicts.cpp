@@ -352,8 +352,8 @@ private slots:
         said.version = server.version;
         said.offersTls = true;
         server.isEncrypted = usesTls(mysql, said);
-        server.authPlugin = server.version.isMySqlFrom(8, 0) ? u"caching_sha2_password"_s
-                                                             : u"mysql_native_password"_s;
+        server.authPlugin = server.version.isMySqlAtLeast(8, 0) ? u"caching_sha2_password"_s
+                                                                : u"mysql_native_password"_s;
         const CheckResult verdict = driverVerdict(input, server);
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));

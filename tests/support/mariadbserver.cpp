@@ -51,7 +51,7 @@ bool MariaDbServer::start(const QStringList &options)
     return !isNew || asRoot(m_port, {}, [](MySqlSession &session) {
         return session
             .query(u"SET PASSWORD = PASSWORD(%1)"_s.arg(
-                session.literal(QString::fromLatin1(kRootPassword))))
+                session.quoteString(QString::fromLatin1(kRootPassword))))
             .has_value();
     });
 }

@@ -4,12 +4,15 @@
 
 namespace das {
 
-/// Creates the missing databases with a character set that every script of the products works with
-/// (facts: databases, mysql scripts), and adds their names to `created`.
-Result<> createOnMySql(ProbeRun &run, const ProbeInput &input, QStringList &created);
+/// Creates the missing databases of the plan and appends their names to `created`.
+///
+/// Each database gets a character set that works with the product's table scripts
+/// (facts: databases, mysql scripts). Fails if the connection, the sign-in or a statement fails.
+Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringList &created);
 
-/// DatabaseClient::fill
-Result<bool> fillOnMySql(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
-                         const TableStatements &statements);
+/// Implements DatabaseClient::createTables for MySQL and MariaDB. Also fails if another process is
+/// still creating the tables after 30 seconds.
+Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
+                               const TableStatements &statements);
 
 } // namespace das

@@ -10,9 +10,9 @@ namespace das {
 
 namespace {
 
-const QLatin1StringView kNewClass{"com.mysql.cj.jdbc.Driver"};
+const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
 
-CheckResult mariaDbDriverVerdict(const JarSurvey &jar, const QString &urlOptions)
+CheckResult checkMariaDbDriver(const JarSurvey &jar, const QString &urlOptions)
 {
     if (isUnsupportedMariaDbDriver(jar.version))
         return {ProbeStatus::Failed, Text::tr("%1 is not supported").arg(jar.name()),
@@ -25,43 +25,45 @@ CheckResult mariaDbDriverVerdict(const JarSurvey &jar, const QString &urlOptions
     return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
 }
 
-/// A driver class that is not in the jar; an empty summary where it is.
-CheckResult wrongClass(const JarSurvey &jar, const QString &name)
+/// Checks that the driver class is set and belongs to the jar. The summary is empty if it does.
+CheckResult checkDriverClass(const JarSurvey &jar, const QString &driverClass)
 {
-    if (name.isEmpty())
+    if (driverClass.isEmpty())
         return {ProbeStatus::Failed, Text::tr("The plan has no driver class"),
-                Text::tr("Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on").arg(kNewClass)};
+                Text::tr("Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on")
+                    .arg(kConnectorJ8Class)};
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isOldConnectorJ() && name == kNewClass) ||
-        (isMariaDb && name.startsWith("com.mysql."_L1)))
+    if ((jar.isOldConnectorJ() && driverClass == kConnectorJ8Class) ||
+        (isMariaDb && driverClass.startsWith("com.mysql."_L1)))
         return {ProbeStatus::Failed,
-                Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
+                Text::tr("%1 does not contain the class %2").arg(jar.name(), driverClass),
                 Text::tr("Use %1").arg(isMariaDb ? u"org.mariadb.jdbc.Driver"_s
                                                  : u"com.mysql.jdbc.Driver"_s)};
     return {};
 }
 
-/// The oldest Connector/J that opens the server; null: any. Before, it asks MySQL 8 for settings
-/// that are gone, or speaks no TLS 1.2.
-QVersionNumber oldestDriver(const ProbeInput &input, const MySqlServer &server)
+/// Returns the oldest Connector/J version that can connect to the server, or a null version if all
+/// can. Older drivers query variables that MySQL 8 has removed, or do not use TLS 1.2.
+QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &server)
 {
-    const QVersionNumber said = server.version.said();
-    const bool isSaidToSpeak12 =
+    const QVersionNumber serverVersion = server.version.reportedVersion();
+    const bool urlEnablesTls12 =
         urlOption(input.plan.connection().urlOptions, u"enabledTLSProtocols"_s)
             .contains("TLSv1.2"_L1);
-    if (said >= QVersionNumber(8, 0))
+    if (serverVersion >= QVersionNumber(8, 0))
         return server.version.isMariaDb && !server.isEncrypted ? QVersionNumber()
                                                                : QVersionNumber(5, 1, 46);
     if (!server.isEncrypted)
         return {};
-    if (isSaidToSpeak12)
+    if (urlEnablesTls12)
         return {5, 1, 46};
-    const bool isNewOf56 = said >= QVersionNumber(5, 6, 46) && said < QVersionNumber(5, 7);
-    return isNewOf56 || said >= QVersionNumber(5, 7, 28) ? QVersionNumber(5, 1, 49)
-                                                         : QVersionNumber(8, 0);
+    const bool isRecentMySql56 =
+        serverVersion >= QVersionNumber(5, 6, 46) && serverVersion < QVersionNumber(5, 7);
+    return isRecentMySql56 || serverVersion >= QVersionNumber(5, 7, 28) ? QVersionNumber(5, 1, 49)
+                                                                        : QVersionNumber(8, 0);
 }
 
-/// Whether the server also speaks what Java took until 8u291.
+/// Returns whether the server offers TLS 1.0 or 1.1, which Java accepted before 8u291.
 bool offersOldTls(const MySqlServer &server)
 {
     const QStringList versions = server.variables.value(u"tls_version"_s).split(u',');
@@ -70,29 +72,31 @@ bool offersOldTls(const MySqlServer &server)
            });
 }
 
-CheckResult tooOldVerdict(const MySqlServer &server, const JarSurvey &jar,
-                          const QVersionNumber &oldest)
+CheckResult driverTooOldResult(const MySqlServer &server, const JarSurvey &jar,
+                               const QVersionNumber &minimumVersion)
 {
-    QString hint = Text::tr("Use Connector/J %1 or newer").arg(oldest.toString());
-    if (server.isEncrypted && !server.version.isMySqlFrom(8, 0))
+    QString hint = Text::tr("Use Connector/J %1 or newer").arg(minimumVersion.toString());
+    if (server.isEncrypted && !server.version.isMySqlAtLeast(8, 0))
         hint = Text::tr("Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer")
-                   .arg(oldest.toString());
+                   .arg(minimumVersion.toString());
     if (jar.version.isNull())
         return {ProbeStatus::Warned,
                 Text::tr("Not every Connector/J can connect to %1").arg(server.version.text()),
                 hint};
-    const bool isForOldJava =
-        server.isEncrypted && !server.version.isMySqlFrom(8, 0) && offersOldTls(server);
+    const bool worksWithOldJava =
+        server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersOldTls(server);
     return {
-        isForOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
-        isForOldJava
+        worksWithOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
+        worksWithOldJava
             ? Text::tr("%1 supports no TLS version that Java accepts since 8u291").arg(jar.name())
             : Text::tr("%1 is too old for %2").arg(jar.name(), server.version.text()),
         hint};
 }
 
-/// Such an account signs in over an open line only with the server's key, which Connector/J takes
-/// when it is allowed to. Once somebody has signed in the server remembers, until it starts anew.
+/// Returns whether the JDBC URL lacks allowPublicKeyRetrieval=true although the user needs it.
+///
+/// Without TLS, the SHA-256 authentication plugins need the server's public key. The server caches
+/// a successful sign-in, so the driver may only fail after the next server restart.
 bool needsPublicKey(const ProbeInput &input, const MySqlServer &server)
 {
     return !server.isEncrypted &&
@@ -102,17 +106,20 @@ bool needsPublicKey(const ProbeInput &input, const MySqlServer &server)
                "true"_L1;
 }
 
-CheckResult verdictOf(const ProbeInput &input, const MySqlServer &server, const JarSurvey &jar)
+CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer &server,
+                                     const JarSurvey &jar)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    if (CheckResult wrong = wrongClass(jar, mysql.driverClass); !wrong.summary.isEmpty())
-        return wrong;
+    if (CheckResult classResult = checkDriverClass(jar, mysql.driverClass);
+        !classResult.summary.isEmpty())
+        return classResult;
     if (mysql.driverClass.contains("mariadb"_L1, Qt::CaseInsensitive))
-        return mariaDbDriverVerdict(jar, mysql.urlOptions);
-    const QVersionNumber oldest = oldestDriver(input, server);
-    const bool isUnknown = jar.version.isNull() && mysql.driverClass != kNewClass;
-    if (!oldest.isNull() && (isUnknown || (!jar.version.isNull() && jar.version < oldest)))
-        return tooOldVerdict(server, jar, oldest);
+        return checkMariaDbDriver(jar, mysql.urlOptions);
+    const QVersionNumber minimumVersion = minimumDriverVersion(input, server);
+    const bool isVersionUnknown = jar.version.isNull() && mysql.driverClass != kConnectorJ8Class;
+    if (!minimumVersion.isNull() &&
+        (isVersionUnknown || (!jar.version.isNull() && jar.version < minimumVersion)))
+        return driverTooOldResult(server, jar, minimumVersion);
     if (needsPublicKey(input, server))
         return {
             ProbeStatus::Warned,
@@ -128,7 +135,7 @@ CheckResult verdictOf(const ProbeInput &input, const MySqlServer &server, const 
 CheckResult driverVerdict(const ProbeInput &input, const MySqlServer &server)
 {
     const JarSurvey jar = surveyJar(input.plan.connection().driverJar);
-    CheckResult verdict = verdictOf(input, server, jar);
+    CheckResult verdict = checkDriverCompatibility(input, server, jar);
     verdict.facts = {{u"driverClass"_s, input.plan.connection().driverClass},
                      {u"driverJar"_s, jar.name()},
                      {u"driverVersion"_s, jar.version.toString()}};

@@ -12,35 +12,36 @@ namespace das {
 
 namespace {
 
-const QLatin1StringView kEverything{"ALL PRIVILEGES"};
+const QLatin1StringView kAllPrivileges{"ALL PRIVILEGES"};
 
-/// A name at `at`, in backticks or double quotes or bare; moves `at` behind it.
-QString takeName(QStringView text, qsizetype &at)
+/// Reads the quoted or unquoted identifier at `position`, and advances `position` past it.
+QString takeName(QStringView text, qsizetype &position)
 {
-    if (at >= text.size())
+    if (position >= text.size())
         return {};
-    const QChar quote = text.at(at);
+    const QChar quote = text.at(position);
     QString name;
     if (quote != u'`' && quote != u'"' && quote != u'\'') {
-        while (at < text.size() && text.at(at) != u'.' && !text.at(at).isSpace())
-            name += text.at(at++);
+        while (position < text.size() && text.at(position) != u'.' && !text.at(position).isSpace())
+            name += text.at(position++);
         return name;
     }
-    for (++at; at < text.size(); ++at) {
-        if (text.at(at) == quote) {
-            if (at + 1 >= text.size() || text.at(at + 1) != quote)
+    for (++position; position < text.size(); ++position) {
+        if (text.at(position) == quote) {
+            if (position + 1 >= text.size() || text.at(position + 1) != quote)
                 break;
-            ++at;
+            ++position;
         }
-        name += text.at(at);
+        name += text.at(position);
     }
-    ++at;
+    ++position;
     return name;
 }
 
-/// Calls `visit(index)` for each character outside quotes and brackets, until it says false.
+/// Calls `visit(index)` for each character outside quotes and parentheses. Stops when `visit`
+/// returns false.
 template <typename Visit>
-void visitPlain(QStringView text, Visit visit)
+void forEachTopLevelChar(QStringView text, Visit visit)
 {
     QChar quote;
     int depth = 0;
@@ -59,97 +60,101 @@ void visitPlain(QStringView text, Visit visit)
     }
 }
 
-/// "SELECT, INSERT (`a`, `b`), ALL PRIVILEGES": those that are not limited to columns.
-QStringList privilegesOf(QStringView text)
+/// Parses a privilege list such as "SELECT, INSERT (`a`, `b`)". Omits column privileges.
+QStringList parsePrivileges(QStringView text)
 {
     QStringList privileges;
-    const auto add = [&privileges](QStringView part) {
+    const auto addPrivilege = [&privileges](QStringView part) {
         const QString name = part.toString().simplified().toUpper();
         if (!name.isEmpty() && !name.contains(u'('))
-            privileges.append(name == "ALL"_L1 ? QString(kEverything) : name);
+            privileges.append(name == "ALL"_L1 ? QString(kAllPrivileges) : name);
     };
     qsizetype begin = 0;
-    visitPlain(text, [&](qsizetype i) {
+    forEachTopLevelChar(text, [&](qsizetype i) {
         if (text.at(i) == u',') {
-            add(text.sliced(begin, i - begin));
+            addPrivilege(text.sliced(begin, i - begin));
             begin = i + 1;
         }
         return true;
     });
-    add(text.sliced(begin));
+    addPrivilege(text.sliced(begin));
     return privileges;
 }
 
-/// Where " ON " stands; -1 if it does not.
-qsizetype targetOf(QStringView line)
+/// Returns the index of the keyword " ON " in a GRANT statement, or -1 if there is none.
+qsizetype indexOfOnKeyword(QStringView line)
 {
-    qsizetype found = -1;
-    visitPlain(line, [&](qsizetype i) {
+    qsizetype keywordIndex = -1;
+    forEachTopLevelChar(line, [&](qsizetype i) {
         if (line.sliced(i).startsWith(" ON "_L1, Qt::CaseInsensitive))
-            found = i;
-        return found < 0;
+            keywordIndex = i;
+        return keywordIndex < 0;
     });
-    return found;
+    return keywordIndex;
 }
 
 std::optional<MySqlGrant> parseGrant(const QString &text)
 {
-    constexpr QLatin1StringView kOn{" ON "};
+    constexpr QLatin1StringView kOnKeyword{" ON "};
     constexpr QLatin1StringView kGrant{"GRANT "};
     constexpr QLatin1StringView kRevoke{"REVOKE "};
     const QStringView line(text);
     MySqlGrant grant;
     grant.isRevoked = line.startsWith(kRevoke, Qt::CaseInsensitive);
-    const qsizetype on = targetOf(line);
-    if (on < 0 || (!grant.isRevoked && !line.startsWith(kGrant, Qt::CaseInsensitive)))
+    const qsizetype onIndex = indexOfOnKeyword(line);
+    if (onIndex < 0 || (!grant.isRevoked && !line.startsWith(kGrant, Qt::CaseInsensitive)))
         return {};
-    const qsizetype begin = std::min(on, grant.isRevoked ? kRevoke.size() : kGrant.size());
-    grant.privileges = privilegesOf(line.sliced(begin, on - begin));
-    qsizetype at = on + kOn.size();
-    grant.database = takeName(line, at);
-    // Tables, and "FUNCTION `db`.`name`", end otherwise.
-    if (!line.sliced(std::min(at, line.size())).startsWith(".* "_L1))
+    const qsizetype begin = std::min(onIndex, grant.isRevoked ? kRevoke.size() : kGrant.size());
+    grant.privileges = parsePrivileges(line.sliced(begin, onIndex - begin));
+    qsizetype position = onIndex + kOnKeyword.size();
+    grant.database = takeName(line, position);
+    // Only grants on a whole database end in ".*". Grants on tables and routines are ignored.
+    if (!line.sliced(std::min(position, line.size())).startsWith(".* "_L1))
         return {};
-    // "TO `das`@`%` WITH GRANT OPTION"
-    grant.grantee = line.sliced(at + 3).toString().section(u' ', 1, 1, QString::SectionSkipEmpty);
+    // The rest of the statement has the form "TO `das`@`%` WITH GRANT OPTION".
+    grant.grantee =
+        line.sliced(position + 3).toString().section(u' ', 1, 1, QString::SectionSkipEmpty);
     return grant;
 }
 
-bool covers(QStringView pattern, QStringView name, bool literal)
+bool matchesLikePattern(QStringView pattern, QStringView name, bool isLiteral)
 {
-    if (literal)
+    if (isLiteral)
         return pattern == name;
-    // The last % and what it stood for so far: the only place to go back to.
-    qsizetype p = 0;
-    qsizetype n = 0;
-    qsizetype star = -1;
-    qsizetype starName = 0;
-    while (n < name.size()) {
-        const bool isEscaped = p + 1 < pattern.size() && pattern.at(p) == u'\\';
+    // After a mismatch, matching backtracks to the last % and lets it match one more character.
+    qsizetype patternIndex = 0;
+    qsizetype nameIndex = 0;
+    qsizetype percentIndex = -1;
+    qsizetype nameIndexAtPercent = 0;
+    while (nameIndex < name.size()) {
+        const bool isEscaped =
+            patternIndex + 1 < pattern.size() && pattern.at(patternIndex) == u'\\';
         const qsizetype width = isEscaped ? 2 : 1;
-        if (p < pattern.size() && !isEscaped && pattern.at(p) == u'%') {
-            star = p++;
-            starName = n;
-        } else if (p < pattern.size() && ((!isEscaped && pattern.at(p) == u'_') ||
-                                          pattern.at(p + width - 1) == name.at(n))) {
-            p += width;
-            ++n;
-        } else if (star >= 0) {
-            p = star + 1;
-            n = ++starName;
+        if (patternIndex < pattern.size() && !isEscaped && pattern.at(patternIndex) == u'%') {
+            percentIndex = patternIndex++;
+            nameIndexAtPercent = nameIndex;
+        } else if (patternIndex < pattern.size() &&
+                   ((!isEscaped && pattern.at(patternIndex) == u'_') ||
+                    pattern.at(patternIndex + width - 1) == name.at(nameIndex))) {
+            patternIndex += width;
+            ++nameIndex;
+        } else if (percentIndex >= 0) {
+            patternIndex = percentIndex + 1;
+            nameIndex = ++nameIndexAtPercent;
         } else {
             return false;
         }
     }
-    while (p < pattern.size() && pattern.at(p) == u'%')
-        ++p;
-    return p == pattern.size();
+    while (patternIndex < pattern.size() && pattern.at(patternIndex) == u'%')
+        ++patternIndex;
+    return patternIndex == pattern.size();
 }
 
-/// Where the first wildcard stands: the further, the more specific; at the end where there is none.
-qsizetype specificity(const QString &pattern, const GrantNames &names)
+/// Ranks a database pattern by the index of its first wildcard. A higher value is more specific,
+/// and a pattern without wildcards has the highest value.
+qsizetype specificity(const QString &pattern, const GrantMatching &matching)
 {
-    if (names.literal)
+    if (matching.hasLiteralWildcards)
         return std::numeric_limits<qsizetype>::max();
     for (qsizetype i = 0; i < pattern.size(); ++i) {
         if (pattern.at(i) == u'\\')
@@ -160,34 +165,36 @@ qsizetype specificity(const QString &pattern, const GrantNames &names)
     return std::numeric_limits<qsizetype>::max();
 }
 
-/// What one account or role may do on the database.
-QSet<QString> rightsOf(const QList<MySqlGrant> &grants, const QString &grantee,
-                       const QString &database, const GrantNames &names)
+/// Returns the privileges that one user or role has on `database`.
+QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &grantee,
+                                const QString &database, const GrantMatching &matching)
 {
-    QSet<QString> rights;
-    const MySqlGrant *best = nullptr;
+    QSet<QString> privileges;
+    const MySqlGrant *mostSpecificGrant = nullptr;
     for (const MySqlGrant &grant : grants) {
         if (grant.grantee != grantee || grant.isRevoked)
             continue;
         if (grant.database == "*"_L1)
-            rights.unite({grant.privileges.cbegin(), grant.privileges.cend()});
-        else if (grantCovers(grant.database, database, names) &&
-                 (best == nullptr ||
-                  specificity(grant.database, names) > specificity(best->database, names)))
-            best = &grant;
+            privileges.unite({grant.privileges.cbegin(), grant.privileges.cend()});
+        else if (grantCovers(grant.database, database, matching) &&
+                 (mostSpecificGrant == nullptr ||
+                  specificity(grant.database, matching) >
+                      specificity(mostSpecificGrant->database, matching)))
+            mostSpecificGrant = &grant;
     }
-    if (rights.contains(kEverything)) {
-        rights.remove(kEverything);
-        rights.unite({rightsForTables().cbegin(), rightsForTables().cend()});
+    if (privileges.contains(kAllPrivileges)) {
+        privileges.remove(kAllPrivileges);
+        privileges.unite({requiredTablePrivileges().cbegin(), requiredTablePrivileges().cend()});
     }
     for (const MySqlGrant &grant : grants) {
         if (grant.grantee == grantee && grant.isRevoked &&
-            grantCovers(grant.database, database, {names.ignoreCase, true}))
-            rights.subtract({grant.privileges.cbegin(), grant.privileges.cend()});
+            grantCovers(grant.database, database, {matching.ignoreCase, true}))
+            privileges.subtract({grant.privileges.cbegin(), grant.privileges.cend()});
     }
-    if (best != nullptr)
-        rights.unite({best->privileges.cbegin(), best->privileges.cend()});
-    return rights;
+    if (mostSpecificGrant != nullptr)
+        privileges.unite(
+            {mostSpecificGrant->privileges.cbegin(), mostSpecificGrant->privileges.cend()});
+    return privileges;
 }
 
 } // namespace
@@ -202,34 +209,37 @@ QList<MySqlGrant> parseGrants(const QStringList &lines)
     return grants;
 }
 
-bool grantCovers(const QString &pattern, const QString &database, const GrantNames &names)
+bool grantCovers(const QString &pattern, const QString &database, const GrantMatching &matching)
 {
-    return names.ignoreCase ? covers(pattern.toLower(), database.toLower(), names.literal)
-                            : covers(pattern, database, names.literal);
+    return matching.ignoreCase
+               ? matchesLikePattern(pattern.toLower(), database.toLower(),
+                                    matching.hasLiteralWildcards)
+               : matchesLikePattern(pattern, database, matching.hasLiteralWildcards);
 }
 
-QStringList missingRights(const QList<MySqlGrant> &grants, const QString &database,
-                          const QStringList &needed, const GrantNames &names)
+QStringList missingPrivileges(const QList<MySqlGrant> &grants, const QString &database,
+                              const QStringList &needed, const GrantMatching &matching)
 {
-    QSet<QString> rights;
+    QSet<QString> privileges;
     QSet<QString> grantees;
     for (const MySqlGrant &grant : grants)
         grantees.insert(grant.grantee);
     for (const QString &grantee : std::as_const(grantees))
-        rights.unite(rightsOf(grants, grantee, database, names));
-    if (rights.contains(kEverything))
+        privileges.unite(granteePrivileges(grants, grantee, database, matching));
+    if (privileges.contains(kAllPrivileges))
         return {};
     QStringList missing = needed;
-    missing.removeIf([&rights](const QString &right) { return rights.contains(right); });
+    missing.removeIf(
+        [&privileges](const QString &privilege) { return privileges.contains(privilege); });
     return missing;
 }
 
-const QStringList &rightsForTables()
+const QStringList &requiredTablePrivileges()
 {
-    static const QStringList rights{u"SELECT"_s, u"INSERT"_s, u"UPDATE"_s,
-                                    u"DELETE"_s, u"CREATE"_s, u"ALTER"_s,
-                                    u"INDEX"_s,  u"DROP"_s,   u"REFERENCES"_s};
-    return rights;
+    static const QStringList privileges{u"SELECT"_s, u"INSERT"_s, u"UPDATE"_s,
+                                        u"DELETE"_s, u"CREATE"_s, u"ALTER"_s,
+                                        u"INDEX"_s,  u"DROP"_s,   u"REFERENCES"_s};
+    return privileges;
 }
 
 } // namespace das

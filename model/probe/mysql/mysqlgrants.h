@@ -1,39 +1,48 @@
 #pragma once
 
+/// \file
+/// Parses the output of SHOW GRANTS, so that the MySQL connection test can find missing privileges.
+
 #include <QList>
 #include <QString>
 #include <QStringList>
 
 namespace das {
 
-/// One line of SHOW GRANTS on a whole server or a whole database; those on tables, columns and
-/// routines do not let anybody create tables.
+/// A line of SHOW GRANTS that applies to the whole server or to a whole database. Grants on tables,
+/// columns and routines are not represented, because they do not allow creating tables.
 struct MySqlGrant {
-    QString grantee;        ///< the account or role, as the server writes it
-    QString database;       ///< "*", or a name in which _ and % stand for anything
-    QStringList privileges; ///< upper case; "ALL PRIVILEGES"
-    bool isRevoked = false; ///< MySQL 8: a part taken away from *.*
+    /// The user or role that has the privileges, quoted as in the server's output.
+    QString grantee;
+    /// "*" for all databases, or a database name pattern in which _ and % are wildcards.
+    QString database;
+    /// The privilege names in upper case, such as "SELECT" or "ALL PRIVILEGES".
+    QStringList privileges;
+    /// True for a MySQL 8 partial revoke, which removes global privileges from one database.
+    bool isRevoked = false;
 };
 
-/// How a server compares the database names of grants.
-struct GrantNames {
-    bool ignoreCase = false; ///< lower_case_table_names is not 0
-    bool literal = false;    ///< MySQL 8 with partial_revokes: _ and % stand for themselves
+/// The server settings that decide how database names in grants are matched.
+struct GrantMatching {
+    /// True if the server variable lower_case_table_names is not 0.
+    bool ignoreCase = false;
+    /// True if MySQL 8 has partial_revokes on, which makes _ and % ordinary characters.
+    bool hasLiteralWildcards = false;
 };
 
-/// Reads the lines of SHOW GRANTS; those that say nothing about databases are left out.
+/// Parses the lines of SHOW GRANTS. Skips lines that apply to neither a database nor the server.
 QList<MySqlGrant> parseGrants(const QStringList &lines);
 
-/// Whether a database pattern of a grant, with \_ and \% for the characters themselves, covers
-/// `database`.
-bool grantCovers(const QString &pattern, const QString &database, const GrantNames &names);
+/// Returns whether the database pattern of a grant matches `database`. In the pattern, a backslash
+/// escapes the wildcards _ and %.
+bool grantCovers(const QString &pattern, const QString &database, const GrantMatching &matching);
 
-/// Those of `needed` that the grants do not give on all of `database`. Of several patterns that
-/// cover the name only the most specific one counts, as the server does it.
-QStringList missingRights(const QList<MySqlGrant> &grants, const QString &database,
-                          const QStringList &needed, const GrantNames &names);
+/// Returns the privileges in `needed` that `grants` do not give on the whole of `database`. As on
+/// the server, only the most specific of several matching database patterns counts.
+QStringList missingPrivileges(const QList<MySqlGrant> &grants, const QString &database,
+                              const QStringList &needed, const GrantMatching &matching);
 
-/// What creating and using the tables of the products takes: foreign keys and indexes included.
-const QStringList &rightsForTables();
+/// Returns the privileges needed to create and use the product's tables, indexes and foreign keys.
+const QStringList &requiredTablePrivileges();
 
 } // namespace das

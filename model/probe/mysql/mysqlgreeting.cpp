@@ -11,41 +11,42 @@ namespace das {
 namespace {
 
 constexpr qsizetype kHeaderSize = 4;
-/// No greeting is anywhere near this long; the bytes of other protocols announce megabytes.
+/// The longest greeting that is accepted, in bytes. Data of other protocols, read as a MySQL packet
+/// header, usually gives a length of megabytes.
 constexpr qsizetype kMaxGreetingLength = 4096;
-constexpr quint16 kOffersTls = 0x0800;
-constexpr quint32 kPluginAuth = 0x00080000;
+constexpr quint16 kTlsCapability = 0x0800;
+constexpr quint32 kPluginAuthCapability = 0x00080000;
 constexpr char kProtocol10 = '\x0a';
 constexpr char kErrorPacket = '\xff';
 
-quint16 number16(const QByteArray &bytes, qsizetype at)
+quint16 readUInt16(const QByteArray &bytes, qsizetype offset)
 {
-    return qFromLittleEndian<quint16>(bytes.constData() + at);
+    return qFromLittleEndian<quint16>(bytes.constData() + offset);
 }
 
-/// "Too many connections": the text after the code and, where there is one, the SQL state.
-MySqlGreeting refusalOf(const QByteArray &body)
+/// Parses a MySQL error packet: the error code, an optional SQL state, and the message.
+MySqlGreeting parseErrorPacket(const QByteArray &body)
 {
-    constexpr qsizetype kStateSize = 6;
+    constexpr qsizetype kSqlStateSize = 6;
     MySqlGreeting greeting;
-    greeting.refusal = number16(body, 1);
+    greeting.refusalCode = readUInt16(body, 1);
     QByteArray reason = body.mid(3);
     if (reason.startsWith('#'))
-        reason = reason.mid(kStateSize);
+        reason = reason.mid(kSqlStateSize);
     greeting.refusalReason = QString::fromUtf8(reason);
     return greeting;
 }
 
 } // namespace
 
-bool MySqlVersion::isMySqlFrom(int fromMajor, int fromMinor) const
+bool MySqlVersion::isMySqlAtLeast(int minMajor, int minMinor) const
 {
-    return !isMariaDb && std::pair(major, minor) >= std::pair(fromMajor, fromMinor);
+    return !isMariaDb && std::pair(major, minor) >= std::pair(minMajor, minMinor);
 }
 
-QVersionNumber MySqlVersion::said() const
+QVersionNumber MySqlVersion::reportedVersion() const
 {
-    return isHidden ? QVersionNumber(5, 5, 5) : QVersionNumber(major, minor, patch);
+    return hasCompatibilityPrefix ? QVersionNumber(5, 5, 5) : QVersionNumber(major, minor, patch);
 }
 
 QString MySqlVersion::text() const
@@ -58,7 +59,7 @@ QString MySqlVersion::text() const
 
 MySqlVersion mySqlVersion(QStringView text)
 {
-    // MariaDB 10 put "5.5.5-" before its version, since replicas take its 10 for a 1.
+    // MariaDB 10 prefixes its version with "5.5.5-", because replicas would read 10 as version 1.
     static const QRegularExpression pattern(
         u"\\A(?:5\\.5\\.5-(?=\\d))?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?"_s);
     const QRegularExpressionMatch match = pattern.match(text);
@@ -77,35 +78,37 @@ qsizetype greetingLength(const QByteArray &header)
 
 Result<MySqlGreeting> parseGreeting(const QByteArray &body)
 {
-    // Protocol, version, NUL, thread id, 8 bytes of challenge, filler, capabilities; then, from
-    // MySQL 4.1 on, charset, status, more capabilities, length of the challenge, 10 bytes
-    // reserved, the rest of the challenge and the name of the plugin.
-    constexpr qsizetype kUpToCapabilities = 4 + 8 + 1;
-    constexpr qsizetype kUpToChallenge = 2 + 1 + 2 + 2 + 1 + 10;
-    const Error notMySql{u"no greeting of a MySQL server"_s, {}, 0};
+    // The greeting contains the protocol version, the server version, a NUL, the thread ID, 8 bytes
+    // of the challenge, a filler and the capabilities. MySQL 4.1 and later add the character set,
+    // the status, more capabilities, the challenge length, 10 reserved bytes, the rest of the
+    // challenge and the name of the authentication plugin.
+    constexpr qsizetype kBytesBeforeCapabilities = 4 + 8 + 1;
+    constexpr qsizetype kBytesBeforeChallenge = 2 + 1 + 2 + 2 + 1 + 10;
+    const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
     if (body.size() >= 3 && body.front() == kErrorPacket)
-        return refusalOf(body);
+        return parseErrorPacket(body);
     const qsizetype versionEnd = body.indexOf('\0');
     if (!body.startsWith(kProtocol10) || versionEnd < 2)
-        return tl::unexpected(notMySql);
-    const qsizetype capabilities = versionEnd + 1 + kUpToCapabilities;
-    if (body.size() < capabilities + 2)
-        return tl::unexpected(notMySql);
+        return tl::unexpected(notMySqlError);
+    const qsizetype capabilitiesOffset = versionEnd + 1 + kBytesBeforeCapabilities;
+    if (body.size() < capabilitiesOffset + 2)
+        return tl::unexpected(notMySqlError);
     MySqlGreeting greeting;
     greeting.versionText = QString::fromUtf8(body.mid(1, versionEnd - 1));
     greeting.version = mySqlVersion(greeting.versionText);
-    greeting.offersTls = (number16(body, capabilities) & kOffersTls) != 0;
-    const qsizetype challenge = capabilities + kUpToChallenge;
-    if (body.size() < challenge)
+    greeting.offersTls = (readUInt16(body, capabilitiesOffset) & kTlsCapability) != 0;
+    const qsizetype challengeOffset = capabilitiesOffset + kBytesBeforeChallenge;
+    if (body.size() < challengeOffset)
         return greeting;
-    const quint32 upper = quint32(number16(body, capabilities + 5)) << 16;
-    if ((upper & kPluginAuth) == 0)
+    const quint32 upperCapabilities = quint32(readUInt16(body, capabilitiesOffset + 5)) << 16;
+    if ((upperCapabilities & kPluginAuthCapability) == 0)
         return greeting;
-    constexpr qsizetype kFirstPart = 8;
-    constexpr qsizetype kShortestRest = 13;
-    const qsizetype rest =
-        std::max(kShortestRest, qsizetype(quint8(body.at(capabilities + 7))) - kFirstPart);
-    const QByteArray plugin = body.mid(challenge + rest);
+    constexpr qsizetype kChallengeFirstPartSize = 8;
+    constexpr qsizetype kMinChallengeRestSize = 13;
+    const qsizetype challengeRestSize =
+        std::max(kMinChallengeRestSize,
+                 qsizetype(quint8(body.at(capabilitiesOffset + 7))) - kChallengeFirstPartSize);
+    const QByteArray plugin = body.mid(challengeOffset + challengeRestSize);
     greeting.authPlugin = QString::fromUtf8(plugin.first(
         std::max<qsizetype>(0, plugin.indexOf('\0') < 0 ? plugin.size() : plugin.indexOf('\0'))));
     return greeting;

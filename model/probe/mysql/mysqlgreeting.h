@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Parses the greeting (initial handshake packet) of a MySQL or MariaDB server. The connection test
+/// reads the server version and TLS support from the greeting before it signs in.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -9,38 +13,46 @@
 
 namespace das {
 
-/// Which server it is: "8.0.36", or "5.5.5-10.11.6-MariaDB" as MariaDB says it to older clients.
+/// The product and version of a MySQL or MariaDB server.
 struct MySqlVersion {
     bool isMariaDb = false;
     int major = 0;
     int minor = 0;
     int patch = 0;
-    bool isHidden = false; ///< MariaDB 10 tells every client that it is 5.5.5
+    /// True if the version text starts with "5.5.5-", as MariaDB 10 reports it to clients.
+    bool hasCompatibilityPrefix = false;
 
-    /// Whether it is MySQL, not MariaDB, of at least this version.
-    bool isMySqlFrom(int fromMajor, int fromMinor) const;
-    /// What a driver takes it for.
-    QVersionNumber said() const;
-    /// "MySQL 8.0.36" or "MariaDB 10.11.6".
+    /// Returns whether the server is MySQL (not MariaDB) of at least the given version.
+    bool isMySqlAtLeast(int minMajor, int minMinor) const;
+    /// Returns the version as a JDBC driver reads it, which is 5.5.5 for MariaDB 10.
+    QVersionNumber reportedVersion() const;
+    /// Returns the product and version for display, such as "MySQL 8.0.36" or "MariaDB 10.11.6".
     QString text() const;
 };
+/// Parses a version text such as "8.0.36" or "5.5.5-10.11.6-MariaDB". Missing numbers are 0.
 MySqlVersion mySqlVersion(QStringView text);
 
-/// The first packet of a server: a greeting of protocol 10, or the reason why it wants nobody.
+/// The first packet from a MySQL server: a protocol 10 greeting, or an error that refuses the
+/// connection.
 struct MySqlGreeting {
     MySqlVersion version;
-    QString versionText; ///< as the server says it
+    /// The version text exactly as the server sent it.
+    QString versionText;
     bool offersTls = false;
-    QString authPlugin;    ///< "caching_sha2_password": what accounts have by default; may be empty
-    unsigned refusal = 0;  ///< code of an error packet: 1040, 1129, 1130; 0 for a greeting
-    QString refusalReason; ///< text of the error packet
+    /// The server's default authentication plugin, such as "caching_sha2_password". May be empty.
+    QString authPlugin;
+    /// The MySQL error code (such as 1040) if the server refused the connection, otherwise 0.
+    unsigned refusalCode = 0;
+    /// The server's error message if the server refused the connection.
+    QString refusalReason;
 };
 
-/// The length of the body that a packet header announces; 0 if these four bytes are no header of a
-/// first packet.
+/// Returns the body length in bytes from the four-byte header of a greeting packet. Returns 0 if
+/// `header` is not such a header.
 qsizetype greetingLength(const QByteArray &header);
 
-/// Reads the body of the first packet; an error if it is none of a MySQL server.
+/// Parses the body of the server's first packet. Fails if the body is neither a MySQL greeting nor
+/// a MySQL error packet.
 Result<MySqlGreeting> parseGreeting(const QByteArray &body);
 
 } // namespace das

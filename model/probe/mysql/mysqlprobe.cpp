@@ -19,49 +19,49 @@ void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlG
                 {u"offersTls"_s, greeting.offersTls}});
 }
 
-/// The options ask for TLS, and the server has none: reported, and false where nothing can be done
-/// beyond.
+/// Reports the encryption check for a server without TLS. Returns false if the URL parameters
+/// require TLS, in which case the remaining checks are skipped.
 bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
 {
     const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
-    const QString toDo = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
+    const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
     if (tlsMode.use == TlsMode::Use::Always) {
         run.giveUp(
             kTls,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
-             toDo},
+             hint},
             Text::tr("Requires the encryption"), facts);
         return false;
     }
     if (tlsMode.isSaid && tlsMode.use == TlsMode::Use::IfOffered)
         run.report(kTls, ProbeStatus::Warned,
                    Text::tr("The connection is not encrypted: the server does not support it"),
-                   toDo, facts);
+                   hint, facts);
     else
         run.report(kTls, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
                    facts);
     return true;
 }
 
-/// Whether the code is one of the client library, not of the server.
-bool isLibraryCode(unsigned code)
+/// Returns whether an error code comes from the client library rather than from the server.
+bool isClientLibraryError(unsigned code)
 {
     return (code >= 2000 && code < 3000) || code >= 5000;
 }
 
-void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool isWanted,
+void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                       const MySqlSession &session)
 {
-    if (isWanted && isLibraryCode(session.errorCode()))
+    if (driverUsesTls && isClientLibraryError(session.errorCode()))
         return run.report(kTls, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
-    // Once the server has refused the user, the library has forgotten the version.
+    // The client library no longer has the TLS version after the server has denied access.
     const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
     const QJsonObject facts{{u"offered"_s, true},
-                            {u"used"_s, isWanted},
+                            {u"used"_s, driverUsesTls},
                             {u"version"_s, session.tlsVersion()},
                             {u"cipher"_s, session.tlsCipher()}};
-    if (!isWanted)
+    if (!driverUsesTls)
         run.report(
             kTls, ProbeStatus::Passed,
             tlsMode.use == TlsMode::Use::Never
@@ -76,55 +76,55 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool isWanted,
                         facts);
 }
 
-/// Whether the account can sign in once the connection is encrypted, where the options forbid it.
-bool wouldSignInWithTls(ProbeRun &run, MySqlAccount account)
+/// Returns whether the user can sign in if the connection is encrypted.
+bool wouldSignInWithTls(ProbeRun &run, MySqlCredentials credentials)
 {
-    account.withTls = true;
+    credentials.useTls = true;
     MySqlSession session(run);
-    return session.open(account);
+    return session.open(credentials);
 }
 
-void reportRefusal(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
-                   const MySqlSession &session)
+void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
+                         const MySqlSession &session)
 {
-    const MySqlAccount account = accountOf(input, handshake);
+    const MySqlCredentials credentials = mySqlCredentials(input, handshake);
     const unsigned code = session.errorCode();
-    ProbeFault fault = faultOf(session, input, run);
-    constexpr unsigned kOnlyEncrypted = 3159;
-    if ((code == 1045 || code == kOnlyEncrypted) && handshake.greeting.offersTls &&
-        !account.withTls && wouldSignInWithTls(run, account))
+    ProbeFault fault = sessionFault(session, input, run);
+    constexpr unsigned kTlsRequiredError = 3159;
+    if ((code == 1045 || code == kTlsRequiredError) && handshake.greeting.offersTls &&
+        !credentials.useTls && wouldSignInWithTls(run, credentials))
         fault = {
-            Text::tr("%1 can sign in only over an encrypted connection").arg(account.user),
+            Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user),
             usesConnectorJ5(input.plan.connection())
                 ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
                            "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
                 : Text::tr("Remove useSSL=false from the JDBC URL")};
     run.giveUp(kSignIn, fault, Text::tr("Requires the sign-in"),
-               {{u"errorCode"_s, int(code)}, {u"user"_s, account.user}});
+               {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
-/// Signs in; reports the encryption, and a sign-in that came to nothing.
+/// Signs in and reports the encryption check. On failure, reports the error and returns false.
 bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
             MySqlSession &session)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    const TlsMode tlsMode = tlsModeOf(mysql.urlOptions, usesConnectorJ5(mysql));
+    const TlsMode tlsMode = mySqlTlsMode(mysql.urlOptions, usesConnectorJ5(mysql));
     if (!handshake.greeting.offersTls && !reportTlsNotOffered(run, tlsMode))
         return false;
-    const bool isOpen = session.open(accountOf(input, handshake));
-    if (!isOpen && !session.isTimeUp() && session.errorCode() == MySqlSession::kNoTls) {
-        run.giveUp(kTls, faultOf(session, input, run), Text::tr("Requires the encryption"),
+    const bool isOpen = session.open(mySqlCredentials(input, handshake));
+    if (!isOpen && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
+        run.giveUp(kTls, sessionFault(session, input, run), Text::tr("Requires the encryption"),
                    {{u"offered"_s, true}});
         return false;
     }
     if (handshake.greeting.offersTls)
         reportTlsOffered(run, tlsMode, usesTls(mysql, handshake.greeting), session);
     if (!isOpen)
-        reportRefusal(run, input, handshake, session);
+        reportSignInFailure(run, input, handshake, session);
     return isOpen;
 }
 
-void reportServer(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
+void reportServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
     const CheckResult databases = databasesVerdict(input, server);
     report(run, u"databases"_s, databases);
@@ -150,18 +150,19 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.giveUp(kSignIn, faultOf(session, input, run), Text::tr("Requires the sign-in"),
+        return run.giveUp(kSignIn, sessionFault(session, input, run),
+                          Text::tr("Requires the sign-in"),
                           {{u"errorCode"_s, int(session.errorCode())}});
     run.report(kSignIn, ProbeStatus::Passed, Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
-    reportServer(run, input, *server);
+    reportServerChecks(run, input, *server);
 }
 
 } // namespace
 
 DatabaseClient mySqlClient()
 {
-    return {{}, testMySql, createOnMySql, fillOnMySql};
+    return {{}, testMySql, createMySqlDatabases, createMySqlTables};
 }
 
 } // namespace das

@@ -9,8 +9,8 @@ namespace {
 
 using Rows = QList<QStringList>;
 
-/// Name and value of each row; the names in lower case.
-QMap<QString, QString> pairsOf(const Rows &rows)
+/// Converts rows of two columns to a map from the lower-case name to the value.
+QMap<QString, QString> toNameValueMap(const Rows &rows)
 {
     QMap<QString, QString> pairs;
     for (const QStringList &row : rows) {
@@ -20,7 +20,7 @@ QMap<QString, QString> pairsOf(const Rows &rows)
     return pairs;
 }
 
-QStringList firstCells(const Rows &rows)
+QStringList firstColumn(const Rows &rows)
 {
     QStringList cells;
     for (const QStringList &row : rows)
@@ -35,20 +35,20 @@ bool readIdentity(MySqlSession &session, const ProbeRun &run, MySqlServer &serve
     if (!rows || rows->isEmpty() || rows->first().size() < 3)
         return false;
     server.account = run.quoted(rows->first().at(0));
-    server.userConnections = rows->first().at(1).toInt();
+    server.maxUserConnections = rows->first().at(1).toInt();
     server.clockAheadSeconds =
         rows->first().at(2).toLongLong() - QDateTime::currentSecsSinceEpoch();
     return true;
 }
 
-/// How the account signs in, which need not be how others do. Servers that do not tell leave the
-/// method of their greeting.
-void readSignIn(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
+/// Reads the authentication plugin of the current user, which may differ from the server's default.
+/// Keeps the default from the greeting if the server does not show the plugin.
+void readAuthPlugin(MySqlSession &session, const ProbeRun &run, MySqlServer &server)
 {
-    static const QRegularExpression method(u"IDENTIFIED (?:WITH|VIA) '?(\\w+)"_s);
+    static const QRegularExpression pluginPattern(u"IDENTIFIED (?:WITH|VIA) '?(\\w+)"_s);
     const auto rows = session.query(u"SHOW CREATE USER CURRENT_USER()"_s);
-    const QString statement = rows ? firstCells(*rows).value(0) : QString();
-    if (const auto match = method.match(statement); match.hasMatch())
+    const QString statement = rows ? firstColumn(*rows).value(0) : QString();
+    if (const auto match = pluginPattern.match(statement); match.hasMatch())
         server.authPlugin = run.quoted(match.captured(1));
 }
 
@@ -59,8 +59,8 @@ bool readVariables(MySqlSession &session, MySqlServer &server)
         variables ? session.query(u"SHOW GLOBAL STATUS LIKE 'Threads_connected'"_s) : std::nullopt;
     if (!status)
         return false;
-    server.variables = pairsOf(*variables);
-    server.status = pairsOf(*status);
+    server.variables = toNameValueMap(*variables);
+    server.status = toNameValueMap(*status);
     return true;
 }
 
@@ -70,7 +70,7 @@ bool readCharacterSets(MySqlSession &session, MySqlServer &server)
         u"SELECT CHARACTER_SET_NAME, MAXLEN FROM information_schema.CHARACTER_SETS"_s);
     if (!rows)
         return false;
-    const QMap<QString, QString> sizes = pairsOf(*rows);
+    const QMap<QString, QString> sizes = toNameValueMap(*rows);
     for (auto it = sizes.cbegin(); it != sizes.cend(); ++it)
         server.bytesPerCharacter.insert(it.key(), it->toInt());
     return true;
@@ -93,9 +93,9 @@ bool readTables(MySqlSession &session, const ProbeInput &input, MySqlServer &ser
 {
     QStringList names;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        const QString name = server.schemaNamed(database.name);
+        const QString name = server.findSchemaName(database.name);
         if (!name.isEmpty())
-            names.append(session.literal(name));
+            names.append(session.quoteString(name));
     }
     if (names.isEmpty())
         return true;
@@ -106,26 +106,26 @@ bool readTables(MySqlSession &session, const ProbeInput &input, MySqlServer &ser
         return false;
     for (const QStringList &row : *rows) {
         if (row.size() >= 2)
-            server.tables[server.schemaNamed(row.at(0))].append(row.at(1));
+            server.tables[server.findSchemaName(row.at(0))].append(row.at(1));
     }
     return true;
 }
 
 bool readGrants(MySqlSession &session, MySqlServer &server)
 {
-    QString question = u"SHOW GRANTS"_s;
-    // MySQL 8 shows what roles give only where they are named; MariaDB shows those in force.
-    if (server.version.isMySqlFrom(8, 0)) {
+    QString statement = u"SHOW GRANTS"_s;
+    // MySQL 8 lists the privileges of roles only with USING. MariaDB always lists active roles.
+    if (server.version.isMySqlAtLeast(8, 0)) {
         const auto roles = session.query(u"SELECT CURRENT_ROLE()"_s);
         if (!roles)
             return false;
-        const QString names = firstCells(*roles).value(0);
-        if (!names.isEmpty() && names != "NONE"_L1)
-            question += u" FOR CURRENT_USER() USING "_s + names;
+        const QString roleNames = firstColumn(*roles).value(0);
+        if (!roleNames.isEmpty() && roleNames != "NONE"_L1)
+            statement += u" FOR CURRENT_USER() USING "_s + roleNames;
     }
-    const auto rows = session.query(question);
+    const auto rows = session.query(statement);
     if (rows)
-        server.grants = parseGrants(firstCells(*rows));
+        server.grants = parseGrants(firstColumn(*rows));
     return rows.has_value();
 }
 
@@ -142,7 +142,7 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
         !readCharacterSets(session, server) || !readSchemas(session, run, server) ||
         !readGrants(session, server) || !readTables(session, input, server))
         return {};
-    readSignIn(session, run, server);
+    readAuthPlugin(session, run, server);
     return server;
 }
 

@@ -7,8 +7,8 @@
 
 namespace das {
 
-/// Asks a signed-in session for everything that the checks need; nothing where a question failed,
-/// which the session then tells.
+/// Queries the variables, databases, tables and grants that the checks need from an open session.
+/// Returns std::nullopt if a query fails; the session then has the error.
 std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInput &input,
                                            const ProbeRun &run, const MySqlGreeting &greeting);
 

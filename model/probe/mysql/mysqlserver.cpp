@@ -11,30 +11,31 @@ namespace das {
 
 namespace {
 
-/// The account as GRANT takes it: 'das'@'10.%'.
+/// Quotes a user@host name for a GRANT statement, such as 'das'@'10.%'.
 QString quotedAccount(const QString &account)
 {
-    const auto quoted = [](QString part) { return u'\'' + part.replace(u'\'', u"''"_s) + u'\''; };
-    return quoted(account.section(u'@', 0, -2)) + u'@' + quoted(account.section(u'@', -1));
+    const auto quote = [](QString part) { return u'\'' + part.replace(u'\'', u"''"_s) + u'\''; };
+    return quote(account.section(u'@', 0, -2)) + u'@' + quote(account.section(u'@', -1));
 }
 
-/// A database as the target of a grant, in which _ and % would stand for anything.
-QString grantTarget(const QString &database, const GrantNames &names)
+/// Returns `database`.* for the ON clause of a GRANT statement, with _ and % escaped.
+QString grantTarget(const QString &database, const GrantMatching &matching)
 {
     QString escaped = database;
-    if (!names.literal)
+    if (!matching.hasLiteralWildcards)
         escaped.replace(u'_', u"\\_"_s).replace(u'%', u"\\%"_s);
     return u'`' + escaped.replace(u'`', u"``"_s) + u"`.*"_s;
 }
 
 bool mayCreate(const MySqlServer &server, const QString &database)
 {
-    return missingRights(server.grants, database, {u"CREATE"_s}, server.grantNames()).isEmpty();
+    return missingPrivileges(server.grants, database, {u"CREATE"_s}, server.grantMatching())
+        .isEmpty();
 }
 
-/// Names of the plan that are one database where case does not count: "Regdb and regdb"; empty if
-/// there are none.
-QString sameWithoutCase(const QList<PlannedDatabase> &planned)
+/// Returns the first two planned database names that differ only in case, as text such as "Regdb
+/// and regdb". Returns an empty string if there are none.
+QString findCaseCollision(const QList<PlannedDatabase> &planned)
 {
     for (qsizetype i = 0; i < planned.size(); ++i) {
         for (qsizetype j = 0; j < i; ++j) {
@@ -45,8 +46,8 @@ QString sameWithoutCase(const QList<PlannedDatabase> &planned)
     return {};
 }
 
-CheckResult sameNameVerdict(const MySqlServer &server, const QString &names,
-                            const QJsonObject &facts)
+CheckResult caseCollisionResult(const MySqlServer &server, const QString &names,
+                                const QJsonObject &facts)
 {
     return {ProbeStatus::Failed, Text::tr("%1 are the same database on this server").arg(names),
             Text::tr("Names are not case-sensitive there (lower_case_table_names is %1). Use "
@@ -68,12 +69,12 @@ int MySqlServer::number(const QString &variable) const
     return variables.value(variable).toInt();
 }
 
-GrantNames MySqlServer::grantNames() const
+GrantMatching MySqlServer::grantMatching() const
 {
     return {ignoresCase(), isOn(u"partial_revokes"_s)};
 }
 
-QString MySqlServer::schemaNamed(const QString &name) const
+QString MySqlServer::findSchemaName(const QString &name) const
 {
     if (schemas.contains(name))
         return name;
@@ -84,11 +85,11 @@ QString MySqlServer::schemaNamed(const QString &name) const
     return {};
 }
 
-bool MySqlServer::takesLongKeys() const
+bool MySqlServer::supportsLongKeys() const
 {
     const QString format = variables.value(u"innodb_default_row_format"_s).toLower();
-    const bool isLong = format == "dynamic"_L1 || format == "compressed"_L1;
-    return isLong &&
+    const bool formatAllowsLongKeys = format == "dynamic"_L1 || format == "compressed"_L1;
+    return formatAllowsLongKeys &&
            (!variables.contains(u"innodb_large_prefix"_s) || isOn(u"innodb_large_prefix"_s));
 }
 
@@ -99,64 +100,66 @@ CheckResult databasesVerdict(const ProbeInput &input, const MySqlServer &server)
     found.mayCreate = [&server](const QString &name) { return mayCreate(server, name); };
     found.hidesOthers = true;
     for (const PlannedDatabase &database : planned) {
-        if (const QString schema = server.schemaNamed(database.name); !schema.isEmpty()) {
+        if (const QString schema = server.findSchemaName(database.name); !schema.isEmpty()) {
             found.names.append(database.name);
             found.tableCounts.insert(database.name, server.tables.value(schema).size());
         } else if (found.remedy.isEmpty() && !mayCreate(server, database.name)) {
             found.remedy = Text::tr("Ask an administrator to run the SQL of das-setup databases, "
                                     "and then: GRANT ALL PRIVILEGES ON %1 TO %2")
-                               .arg(grantTarget(database.name, server.grantNames()),
+                               .arg(grantTarget(database.name, server.grantMatching()),
                                     quotedAccount(server.account));
         }
     }
     const CheckResult verdict = databasesVerdict(input, found);
-    const QString same = server.ignoresCase() ? sameWithoutCase(planned) : QString();
-    return same.isEmpty() ? verdict : sameNameVerdict(server, same, verdict.facts);
+    const QString collidingNames = server.ignoresCase() ? findCaseCollision(planned) : QString();
+    return collidingNames.isEmpty() ? verdict
+                                    : caseCollisionResult(server, collidingNames, verdict.facts);
 }
 
 CheckResult rightsVerdict(const ProbeInput &input, const MySqlServer &server)
 {
     QStringList databases;
-    QStringList lacking;
+    QStringList allMissing;
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
-        const QStringList missing =
-            missingRights(server.grants, database.name, rightsForTables(), server.grantNames());
+        const QStringList missing = missingPrivileges(
+            server.grants, database.name, requiredTablePrivileges(), server.grantMatching());
         if (missing.isEmpty())
             continue;
         databases.append(database.name);
-        lacking += missing;
+        allMissing += missing;
     }
-    lacking.removeDuplicates();
+    allMissing.removeDuplicates();
     QJsonObject facts{{u"account"_s, server.account},
-                      {u"missing"_s, QJsonArray::fromStringList(lacking)},
+                      {u"missing"_s, QJsonArray::fromStringList(allMissing)},
                       {u"databases"_s, QJsonArray::fromStringList(databases)}};
-    if (lacking.isEmpty())
+    if (allMissing.isEmpty())
         return {ProbeStatus::Passed,
                 Text::tr("%1 has all privileges on every database").arg(server.account),
                 {},
                 facts};
     return {ProbeStatus::Failed,
             Text::tr("%1 needs the privileges %2 on %3")
-                .arg(server.account, lacking.join(u", "_s), listed(databases)),
+                .arg(server.account, allMissing.join(u", "_s), listed(databases)),
             Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")
-                .arg(grantTarget(databases.first(), server.grantNames()),
+                .arg(grantTarget(databases.first(), server.grantMatching()),
                      quotedAccount(server.account)),
             facts};
 }
 
 CheckResult connectionsVerdict(const ProbeInput &input, const MySqlServer &server)
 {
-    // One of those connected is this test.
-    const qsizetype others = std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
+    // Threads_connected includes the connection of this test.
+    const qsizetype otherConnections =
+        std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
     const int pools = connectionPools(input.profile, input.plan);
-    const ConnectionShare account{
-        server.account, server.userConnections, pools, [](qsizetype most) {
-            return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(most);
+    const ConnectionShare userLimit{
+        server.account, server.maxUserConnections, pools, [](qsizetype limit) {
+            return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(limit);
         }};
     return connectionsVerdict(input, {server.number(u"max_connections"_s),
-                                      others,
+                                      otherConnections,
                                       pools,
-                                      {account},
+                                      {userLimit},
                                       Text::tr("Set max_connections to %1 in my.cnf")});
 }
 

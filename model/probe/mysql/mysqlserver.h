@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Describes the configuration of a MySQL or MariaDB server, and declares the checks that the MySQL
+/// connection test runs on it. The checks do not use the network.
+
 #include "export/databasesql.h"
 #include "probe/databases/databasecheck.h"
 #include "probe/mysql/mysqlgrants.h"
@@ -9,49 +13,66 @@
 
 namespace das {
 
-/// A database that the user can see.
+/// The default character set and collation of a MySQL database.
 struct MySqlSchema {
     QString characterSet;
     QString collation;
 };
 
-/// What a server tells to a user who signed in.
+/// The configuration and contents of a MySQL server, as far as the signed-in user can see them.
 struct MySqlServer {
     MySqlVersion version;
-    QString authPlugin;               ///< how this account signs in
-    bool isEncrypted = false;         ///< this connection
-    QString account;                  ///< CURRENT_USER(): "das@10.%"
-    QMap<QString, QString> variables; ///< SHOW GLOBAL VARIABLES, names in lower case
-    QMap<QString, QString> status;    ///< those of SHOW GLOBAL STATUS that count here
+    /// The authentication plugin of the signed-in user.
+    QString authPlugin;
+    /// True if the connection of the test uses TLS.
+    bool isEncrypted = false;
+    /// The result of CURRENT_USER(), such as "das@10.%".
+    QString account;
+    /// The result of SHOW GLOBAL VARIABLES, keyed by lower-case variable name.
+    QMap<QString, QString> variables;
+    /// The values that the checks need from SHOW GLOBAL STATUS, keyed by lower-case name.
+    QMap<QString, QString> status;
+    /// The databases that the user can see, keyed by database name.
     QMap<QString, MySqlSchema> schemas;
-    QMap<QString, QStringList> tables;    ///< their names, per database
-    QMap<QString, int> bytesPerCharacter; ///< per character set, the most
+    /// The table names of the planned databases, keyed by database name.
+    QMap<QString, QStringList> tables;
+    /// The maximum size of one character in bytes, keyed by character set name.
+    QMap<QString, int> bytesPerCharacter;
     QList<MySqlGrant> grants;
-    qint64 clockAheadSeconds = 0; ///< of this machine's clock; below 0 where it is behind
-    int userConnections = 0; ///< max_user_connections that counts for this account; 0: no limit
+    /// The number of seconds that the server's clock is ahead of this computer's. Negative if it is
+    /// behind.
+    qint64 clockAheadSeconds = 0;
+    /// The value of max_user_connections for the signed-in user. 0 means no limit.
+    int maxUserConnections = 0;
 
-    /// Whether the variable is switched on; false where the server has none of that name.
+    /// Returns whether a server variable is ON or 1. Returns false for an unknown variable.
     bool isOn(const QString &variable) const;
+    /// Returns the value of a numeric server variable, or 0 for an unknown variable.
     int number(const QString &variable) const;
     bool ignoresCase() const { return number(u"lower_case_table_names"_s) != 0; }
-    GrantNames grantNames() const;
-    /// The name under which the server has the database; empty if the user sees none.
-    QString schemaNamed(const QString &name) const;
-    /// Whether an index may hold 3072 bytes, as from MySQL 5.7 and MariaDB 10.2 on; else 767.
-    bool takesLongKeys() const;
+    GrantMatching grantMatching() const;
+    /// Returns the database name as the server spells it, which may differ in case from `name`.
+    /// Returns an empty string if the user cannot see such a database.
+    QString findSchemaName(const QString &name) const;
+    /// Returns whether an index key may have 3072 bytes (the default since MySQL 5.7 and MariaDB
+    /// 10.2) instead of 767 bytes.
+    bool supportsLongKeys() const;
 };
 
-/// Each database of the plan exists, or this user may create it.
+/// Checks that each database of the plan exists, or that the user may create it.
 CheckResult databasesVerdict(const ProbeInput &input, const MySqlServer &server);
-/// The user may create and use the tables.
+/// Checks that the user has the privileges to create and use the tables.
 CheckResult rightsVerdict(const ProbeInput &input, const MySqlServer &server);
-/// The character sets fit the scripts and the index keys (facts: databases, character sets).
+/// Checks that the character sets of the databases work with the table scripts and the size limits
+/// of index keys (facts: databases, character sets).
 CheckResult encodingVerdict(const ProbeInput &input, const MySqlServer &server);
-/// sql_mode, lower_case_table_names, replication of several masters, read-only servers, the clock.
+/// Checks read-only mode, sql_mode, multi-primary replication, the server's clock, and whether a
+/// table script was interrupted.
 CheckResult settingsVerdict(const ProbeInput &input, const MySqlServer &server);
-/// max_connections is enough for what the nodes' pools may open (facts: databases, connections).
+/// Checks that the server allows as many connections as the connection pools of all nodes may open
+/// (facts: databases, connections).
 CheckResult connectionsVerdict(const ProbeInput &input, const MySqlServer &server);
-/// The driver of the plan works with this server (facts: databases, drivers).
+/// Checks that the JDBC driver of the plan works with the server (facts: databases, drivers).
 CheckResult driverVerdict(const ProbeInput &input, const MySqlServer &server);
 
 } // namespace das

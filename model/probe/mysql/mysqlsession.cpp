@@ -16,17 +16,17 @@ namespace das {
 
 namespace {
 
-/// More than this is no answer to any of our questions.
-constexpr qsizetype kMaxAnswerLength = 8 * 1024 * 1024;
+/// The size limit of a query result. No query of DAS Setup has a larger valid result.
+constexpr qsizetype kMaxResultBytes = 8 * 1024 * 1024;
 constexpr unsigned long kMaxPacketLength = 1024 * 1024;
-/// Those that never show the password to the server's side of an open line.
-constexpr const char *kPlugins =
+/// The authentication plugins that never send a readable password over an unencrypted connection.
+constexpr const char *kAllowedAuthPlugins =
     "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519";
 
 void initialiseLibrary()
 {
-    static std::once_flag done;
-    std::call_once(done, [] { mysql_server_init(0, nullptr, nullptr); });
+    static std::once_flag initialisedFlag;
+    std::call_once(initialisedFlag, [] { mysql_server_init(0, nullptr, nullptr); });
 }
 
 } // namespace
@@ -41,79 +41,79 @@ MySqlSession::MySqlSession(const ProbeRun &run) : m_run(run)
     mysql_options(m_mysql, MYSQL_OPT_LOCAL_INFILE, &noLocalFiles);
     mysql_options(m_mysql, MYSQL_OPT_MAX_ALLOWED_PACKET, &kMaxPacketLength);
     mysql_options(m_mysql, MYSQL_SET_CHARSET_NAME, "utf8mb4");
-    mysql_options(m_mysql, MARIADB_OPT_RESTRICTED_AUTH, kPlugins);
+    mysql_options(m_mysql, MARIADB_OPT_RESTRICTED_AUTH, kAllowedAuthPlugins);
 }
 
 MySqlSession::~MySqlSession()
 {
     mysql_close(m_mysql);
     m_watchdog.reset();
-    if (m_watched >= 0)
-        ::close(m_watched);
+    if (m_watchdogSocket >= 0)
+        ::close(m_watchdogSocket);
 }
 
-int MySqlSession::waitFor(int events)
+int MySqlSession::waitForSocket(int events)
 {
-    const int handle = int(mysql_get_socket(m_mysql));
-    const bool reads = (events & MYSQL_WAIT_READ) != 0;
-    const bool writes = (events & MYSQL_WAIT_WRITE) != 0;
-    pollfd waiting{handle, short((reads ? POLLIN : 0) | (writes ? POLLOUT : 0)), 0};
-    if (m_run.waitUntil([&waiting](int ms) { return ::poll(&waiting, 1, ms) > 0; }))
+    const int descriptor = int(mysql_get_socket(m_mysql));
+    const bool wantsRead = (events & MYSQL_WAIT_READ) != 0;
+    const bool wantsWrite = (events & MYSQL_WAIT_WRITE) != 0;
+    pollfd pollRequest{descriptor, short((wantsRead ? POLLIN : 0) | (wantsWrite ? POLLOUT : 0)), 0};
+    if (m_run.waitUntil([&pollRequest](int ms) { return ::poll(&pollRequest, 1, ms) > 0; }))
         return events & ~MYSQL_WAIT_TIMEOUT;
-    interrupt(handle);
+    interrupt(descriptor);
     return MYSQL_WAIT_TIMEOUT;
 }
 
-/// The library's call has to come to its end; this is what ends it at once.
-void MySqlSession::interrupt(int handle)
+/// Shuts the socket down, which makes a pending call of the client library return at once.
+void MySqlSession::interrupt(int descriptor)
 {
     m_isTimeUp = true;
-    ::shutdown(handle, SHUT_RDWR);
+    ::shutdown(descriptor, SHUT_RDWR);
 }
 
-/// Waits for the greeting, and leaves it to the library. That would sign in on an open line where
-/// no encryption is offered any more, whatever it was told.
-bool MySqlSession::hasLostTls()
+/// Waits for the server's greeting and returns whether it no longer offers TLS. The greeting stays
+/// in the socket for the client library, which does not reliably enforce TLS by itself.
+bool MySqlSession::isTlsWithdrawn()
 {
-    constexpr qsizetype kHeader = 4;
-    waitFor(MYSQL_WAIT_READ);
+    constexpr qsizetype kPacketHeaderBytes = 4;
+    waitForSocket(MYSQL_WAIT_READ);
     QByteArray bytes(1024, '\0');
     const ssize_t size = ::recv(int(mysql_get_socket(m_mysql)), bytes.data(), size_t(bytes.size()),
                                 MSG_PEEK | MSG_DONTWAIT);
     if (size <= 0)
         return false;
-    const Result<MySqlGreeting> greeting = parseGreeting(bytes.first(size).mid(kHeader));
-    return !greeting || (!greeting->offersTls && greeting->refusal == 0);
+    const Result<MySqlGreeting> greeting = parseGreeting(bytes.first(size).mid(kPacketHeaderBytes));
+    return !greeting || (!greeting->offersTls && greeting->refusalCode == 0);
 }
 
-bool MySqlSession::open(const MySqlAccount &account)
+bool MySqlSession::open(const MySqlCredentials &credentials)
 {
-    const my_bool withTls = account.withTls ? 1 : 0;
+    const my_bool useTls = credentials.useTls ? 1 : 0;
     const my_bool checksCertificate = 0;
-    if (account.withTls)
-        mysql_options(m_mysql, MYSQL_OPT_SSL_ENFORCE, &withTls);
+    if (credentials.useTls)
+        mysql_options(m_mysql, MYSQL_OPT_SSL_ENFORCE, &useTls);
     mysql_options(m_mysql, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &checksCertificate);
-    const QByteArray address = account.address.toUtf8();
-    const QByteArray user = account.user.toUtf8();
-    const QByteArray password = account.password.toUtf8();
+    const QByteArray address = credentials.address.toUtf8();
+    const QByteArray user = credentials.user.toUtf8();
+    const QByteArray password = credentials.password.toUtf8();
     MYSQL *connected = nullptr;
-    int events =
-        mysql_real_connect_start(&connected, m_mysql, address.constData(), user.constData(),
-                                 password.constData(), nullptr, unsigned(account.port), nullptr, 0);
-    // Within TLS the library's calls block after all.
-    if (events != 0 && account.withTls) {
-        m_watched = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
-        m_watchdog.emplace(m_run, [this] { interrupt(m_watched); });
+    int events = mysql_real_connect_start(&connected, m_mysql, address.constData(),
+                                          user.constData(), password.constData(), nullptr,
+                                          unsigned(credentials.port), nullptr, 0);
+    // With TLS, even the non-blocking calls of the client library can block.
+    if (events != 0 && credentials.useTls) {
+        m_watchdogSocket = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
+        m_watchdog.emplace(m_run, [this] { interrupt(m_watchdogSocket); });
     }
-    bool isGreeted = !account.withTls;
+    bool isGreetingChecked = !credentials.useTls;
     while (events != 0) {
-        const int happened = waitFor(events);
-        if (!isGreeted && mysql_get_server_info(m_mysql) == nullptr)
-            m_hasLostTls = hasLostTls();
-        isGreeted = true;
-        if (m_hasLostTls)
+        const int readyEvents = waitForSocket(events);
+        if (!isGreetingChecked && mysql_get_server_info(m_mysql) == nullptr)
+            m_isTlsWithdrawn = isTlsWithdrawn();
+        isGreetingChecked = true;
+        if (m_isTlsWithdrawn)
             ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
-        events = mysql_real_connect_cont(&connected, m_mysql, happened);
+        events = mysql_real_connect_cont(&connected, m_mysql, readyEvents);
     }
     return connected != nullptr;
 }
@@ -121,11 +121,12 @@ bool MySqlSession::open(const MySqlAccount &account)
 std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
 {
     const QByteArray bytes = sql.toUtf8();
-    int failure = 0;
-    int events = mysql_real_query_start(&failure, m_mysql, bytes.constData(), ulong(bytes.size()));
+    int queryStatus = 0;
+    int events =
+        mysql_real_query_start(&queryStatus, m_mysql, bytes.constData(), ulong(bytes.size()));
     while (events != 0)
-        events = mysql_real_query_cont(&failure, m_mysql, waitFor(events));
-    if (failure != 0)
+        events = mysql_real_query_cont(&queryStatus, m_mysql, waitForSocket(events));
+    if (queryStatus != 0)
         return {};
     QList<QStringList> rows;
     MYSQL_RES *result = mysql_use_result(m_mysql);
@@ -136,7 +137,7 @@ std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
     do {
         events = mysql_fetch_row_start(&row, result);
         while (events != 0)
-            events = mysql_fetch_row_cont(&row, result, waitFor(events));
+            events = mysql_fetch_row_cont(&row, result, waitForSocket(events));
         QStringList cells;
         for (unsigned i = 0; row != nullptr && i < mysql_num_fields(result); ++i) {
             const auto length = qsizetype(mysql_fetch_lengths(result)[i]);
@@ -145,15 +146,16 @@ std::optional<QList<QStringList>> MySqlSession::query(const QString &sql)
         }
         if (row != nullptr)
             rows.append(cells);
-    } while (row != nullptr && size < kMaxAnswerLength);
-    const bool isWhole = row == nullptr && mysql_errno(m_mysql) == 0;
+    } while (row != nullptr && size < kMaxResultBytes);
+    const bool isComplete = row == nullptr && mysql_errno(m_mysql) == 0;
     if (row != nullptr)
-        ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR); // do not read the rest
+        // The result is too large. The shutdown keeps the library from reading the remaining rows.
+        ::shutdown(int(mysql_get_socket(m_mysql)), SHUT_RDWR);
     mysql_free_result(result);
-    return isWhole ? std::optional(rows) : std::nullopt;
+    return isComplete ? std::optional(rows) : std::nullopt;
 }
 
-QString MySqlSession::literal(const QString &text) const
+QString MySqlSession::quoteString(const QString &text) const
 {
     const QByteArray bytes = text.toUtf8();
     QByteArray escaped(bytes.size() * 2 + 1, '\0');
@@ -169,12 +171,12 @@ bool MySqlSession::isTimeUp() const
 
 unsigned MySqlSession::errorCode() const
 {
-    return m_hasLostTls ? kNoTls : mysql_errno(m_mysql);
+    return m_isTlsWithdrawn ? kTlsError : mysql_errno(m_mysql);
 }
 
 QString MySqlSession::errorText() const
 {
-    if (m_hasLostTls)
+    if (m_isTlsWithdrawn)
         return Text::tr("the server no longer offers it");
     return m_run.quoted(QString::fromUtf8(mysql_error(m_mysql)));
 }

@@ -13,52 +13,61 @@ struct st_mysql;
 
 namespace das {
 
-/// Where and as whom to sign in.
-struct MySqlAccount {
-    QString address; ///< no name: nothing is resolved here
+/// The server address and the credentials for a MySQL sign-in.
+struct MySqlCredentials {
+    /// The IP address of the server. The caller must already have resolved the host name.
+    QString address;
     int port = 0;
     QString user;
     QString password;
-    bool withTls = false; ///< encrypted, or not at all; the certificate is not checked
+    /// If true, the sign-in fails unless TLS is used. The certificate is not verified.
+    bool useTls = false;
 };
 
-/// A signed-in connection that keeps to the budget of its run, by the client library's calls that
-/// do not block. It never hands over local files nor sends the password in the clear, whatever the
-/// server asks for. Lives in one thread.
+/// A connection to a MySQL server whose calls end when the time budget of the ProbeRun expires.
+///
+/// The session never sends local files or a clear-text password, even if the server requests them.
+/// Use it from one thread only.
 class MySqlSession {
 public:
-    /// The error code where no encrypted connection came about.
-    static constexpr unsigned kNoTls = 2026;
+    /// The error code of the client library for a failure to establish a TLS connection.
+    static constexpr unsigned kTlsError = 2026;
 
     explicit MySqlSession(const ProbeRun &run);
     ~MySqlSession();
     Q_DISABLE_COPY_MOVE(MySqlSession)
 
-    bool open(const MySqlAccount &account);
-    /// The rows of one statement; nothing where it failed.
+    /// Connects and signs in. Returns false on failure; see errorCode() and isTimeUp().
+    bool open(const MySqlCredentials &credentials);
+    /// Runs one SQL statement and returns its rows. Returns std::nullopt if the statement fails,
+    /// the time budget expires or the result exceeds 8 MiB.
     std::optional<QList<QStringList>> query(const QString &sql);
-    /// `text` as a literal, in quotes.
-    QString literal(const QString &text) const;
+    /// Returns `text` as an escaped SQL string literal, including the quotes.
+    QString quoteString(const QString &text) const;
 
-    /// Whether the budget was used up or the run cancelled before the last call was done.
+    /// Returns whether a call was interrupted because the time budget expired or the run was
+    /// cancelled.
     bool isTimeUp() const;
+    /// Returns the MySQL error code of the last call, or 0 if the call succeeded.
     unsigned errorCode() const;
-    /// What the server or the library says, fit to stand in a report.
+    /// Returns the error message of the last call as one line, with passwords masked.
     QString errorText() const;
-    /// "TLSv1.3"; empty without TLS.
+    /// Returns the TLS version, such as "TLSv1.3", or an empty string if TLS is not used.
     QString tlsVersion() const;
     QString tlsCipher() const;
 
 private:
-    int waitFor(int events);
-    void interrupt(int handle);
-    bool hasLostTls();
+    int waitForSocket(int events);
+    void interrupt(int descriptor);
+    bool isTlsWithdrawn();
 
     const ProbeRun &m_run;
     st_mysql *m_mysql = nullptr;
     std::atomic<bool> m_isTimeUp = false;
-    bool m_hasLostTls = false; ///< the server offered it at first
-    int m_watched = -1; ///< the socket once more: it stays ours when the library closes its own
+    /// True if the server offered TLS on an earlier connection, but not on this one.
+    bool m_isTlsWithdrawn = false;
+    /// A duplicate of the socket descriptor, which stays valid when the library closes its own.
+    int m_watchdogSocket = -1;
     std::optional<Watchdog> m_watchdog;
 };
 

@@ -14,21 +14,22 @@ namespace {
 
 constexpr qsizetype kPacketHeaderSize = 4;
 
-tl::unexpected<ProbeFault> otherProtocol(ProbeSocket &socket, const DatabaseConnection &mysql,
-                                         QByteArray bytes, const ProbeRun &run)
+tl::unexpected<ProbeFault> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
+                                              QByteArray bytes, const ProbeRun &run)
 {
-    constexpr qsizetype kEnoughToSee = 40;
+    constexpr qsizetype kSampleBytes = 40;
     if (bytes.size() <= kPacketHeaderSize)
-        bytes += socket.readUntil("\n", kEnoughToSee);
+        bytes += socket.readUntil("\n", kSampleBytes);
     return tl::unexpected(ProbeFault{
         Text::tr("%1 is not a MySQL server: %2").arg(databaseTarget(mysql), protocolOf(bytes, run)),
         Text::tr("Check the port; MySQL's is 3306 by default")});
 }
 
-/// Codes below 2000 and from 3000 on are the server's, those between the client library's.
-const QList<FaultWords<unsigned>> &faultWords()
+/// Returns the messages for known error codes. Codes from 2000 to 2999 and from 5000 on come from
+/// the client library, all others from the server.
+const QList<FaultWords<unsigned>> &knownMySqlErrors()
 {
-    static const QList<FaultWords<unsigned>> words{
+    static const QList<FaultWords<unsigned>> errors{
         {{1045},
          QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
          QT_TRANSLATE_NOOP(
@@ -72,7 +73,7 @@ const QList<FaultWords<unsigned>> &faultWords()
          QT_TRANSLATE_NOOP(
              "das", "Set the user's method to mysql_native_password or caching_sha2_password. The "
                     "latter requires the package libmariadb3 here")},
-        // The library's own text for it quotes the wrong part of its memory.
+        // The client library's message for error 5010 is garbled, so it is not shown.
         {{5010},
          QT_TRANSLATE_NOOP(
              "das",
@@ -108,7 +109,7 @@ const QList<FaultWords<unsigned>> &faultWords()
          QT_TRANSLATE_NOOP("das", "%2 closed the connection"),
          QT_TRANSLATE_NOOP("das", "Check the error log of the server. Response: %3")},
     };
-    return words;
+    return errors;
 }
 
 } // namespace
@@ -122,27 +123,27 @@ ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConne
         return tl::unexpected(socket.fault(mysql.type->title));
     const qsizetype length = greetingLength(header);
     if (length == 0)
-        return otherProtocol(socket, mysql, header, run);
+        return wrongProtocolError(socket, mysql, header, run);
     const QByteArray body = socket.read(length);
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(mysql.type->title));
     const Result<MySqlGreeting> greeting = parseGreeting(body);
     if (!greeting)
-        return otherProtocol(socket, mysql, header + body, run);
-    if (greeting->refusal != 0)
-        return tl::unexpected(mySqlFault(greeting->refusal, run.quoted(greeting->refusalReason),
+        return wrongProtocolError(socket, mysql, header + body, run);
+    if (greeting->refusalCode != 0)
+        return tl::unexpected(mySqlFault(greeting->refusalCode, run.quoted(greeting->refusalReason),
                                          {mysql.user, databaseTarget(mysql)}));
     return MySqlHandshake{*greeting, socket.address()};
 }
 
-MySqlAccount accountOf(const ProbeInput &input, const MySqlHandshake &handshake)
+MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake)
 {
     const DatabaseConnection &mysql = input.plan.connection();
     return {handshake.address, mysql.port, mysql.user, passwordOf(input),
             usesTls(mysql, handshake.greeting)};
 }
 
-ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
+ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
 {
     const DatabaseConnection &mysql = input.plan.connection();
     const DatabaseCaller caller{mysql.user, databaseTarget(mysql), !passwordOf(input).isEmpty()};
@@ -153,16 +154,17 @@ ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const P
     return mySqlFault(session.errorCode(), session.errorText(), caller);
 }
 
-ProbeFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller)
+ProbeFault mySqlFault(unsigned code, const QString &serverMessage, const DatabaseCaller &caller)
 {
     if (code == 1045 && !caller.hasPassword)
-        return {faultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"), said, caller),
-                Text::tr("Enter the password")};
-    const auto known = std::ranges::find_if(
-        faultWords(), [code](const auto &row) { return row.marks.contains(code); });
-    if (known != faultWords().cend())
-        return known->fault(said, caller);
-    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), said, caller),
+        return {
+            faultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"), serverMessage, caller),
+            Text::tr("Enter the password")};
+    const auto knownError = std::ranges::find_if(
+        knownMySqlErrors(), [code](const auto &row) { return row.marks.contains(code); });
+    if (knownError != knownMySqlErrors().cend())
+        return knownError->fault(serverMessage, caller);
+    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage, caller),
             Text::tr("Look up error %1 in the server's manual").arg(code)};
 }
 

@@ -8,23 +8,25 @@
 
 namespace das {
 
-/// A server that greets.
+/// The result of the first contact with a MySQL server, before any sign-in.
 struct MySqlHandshake {
     MySqlGreeting greeting;
-    QString address; ///< that the host's name stands for
+    /// The IP address that the server's host name resolved to.
+    QString address;
 };
 
-/// Reads the greeting of the plan's server, without signing in.
+/// Connects to the server and reads its greeting, without signing in. Fails if the server cannot be
+/// reached, is not a MySQL server or refuses the connection.
 ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConnection &mysql);
 
-/// The account of the plan.
-MySqlAccount accountOf(const ProbeInput &input, const MySqlHandshake &handshake);
+/// Returns the address, user, password and TLS choice with which to sign in to the plan's server.
+MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake);
 
-/// Why the last call of the session failed.
-ProbeFault faultOf(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run);
+/// Returns the user-facing description of the last failure of `session`.
+ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run);
 
-/// The words for an error code of the server or of the client library. `said` is its own text, fit
-/// for a report.
-ProbeFault mySqlFault(unsigned code, const QString &said, const DatabaseCaller &caller);
+/// Returns the user-facing description of an error code of the server or the client library.
+/// Passwords in `serverMessage` must already be masked.
+ProbeFault mySqlFault(unsigned code, const QString &serverMessage, const DatabaseCaller &caller);
 
 } // namespace das

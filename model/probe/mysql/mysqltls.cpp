@@ -5,27 +5,27 @@
 
 namespace das {
 
-TlsMode tlsModeOf(const QString &urlOptions, bool isConnectorJ5)
+TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5)
 {
-    const auto is = [&urlOptions](const QString &name, const QString &value) {
+    const auto hasValue = [&urlOptions](const QString &name, const QString &value) {
         return urlOption(urlOptions, name).compare(value, Qt::CaseInsensitive) == 0;
     };
     const QString mode = urlOption(urlOptions, u"sslMode"_s).toUpper();
-    // sslMode is Connector/J 8's and counts before the others.
+    // The sslMode parameter of Connector/J 8 takes precedence over the older TLS parameters.
     if (!mode.isEmpty())
         return {mode == "DISABLED"_L1    ? TlsMode::Use::Never
                 : mode == "PREFERRED"_L1 ? TlsMode::Use::IfOffered
                                          : TlsMode::Use::Always,
                 true, mode.startsWith("VERIFY"_L1)};
     const QString useSsl = urlOption(urlOptions, u"useSSL"_s);
-    if (is(u"useSSL"_s, u"false"_s))
+    if (hasValue(u"useSSL"_s, u"false"_s))
         return {TlsMode::Use::Never, true, false};
-    const bool isRequired = is(u"requireSSL"_s, u"true"_s);
-    const bool isUnchecked = is(u"verifyServerCertificate"_s, u"false"_s);
-    const bool isChecked = is(u"verifyServerCertificate"_s, u"true"_s) ||
-                           (isConnectorJ5 && !useSsl.isEmpty() && !isUnchecked);
+    const bool isRequired = hasValue(u"requireSSL"_s, u"true"_s);
+    const bool isVerificationOff = hasValue(u"verifyServerCertificate"_s, u"false"_s);
+    const bool verifiesCertificate = hasValue(u"verifyServerCertificate"_s, u"true"_s) ||
+                                     (isConnectorJ5 && !useSsl.isEmpty() && !isVerificationOff);
     return {isRequired ? TlsMode::Use::Always : TlsMode::Use::IfOffered,
-            !useSsl.isEmpty() || isRequired, isChecked};
+            !useSsl.isEmpty() || isRequired, verifiesCertificate};
 }
 
 bool usesConnectorJ5(const DatabaseConnection &mysql)
@@ -36,15 +36,15 @@ bool usesConnectorJ5(const DatabaseConnection &mysql)
 
 bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting)
 {
-    const TlsMode tlsMode = tlsModeOf(mysql.urlOptions);
+    const TlsMode tlsMode = mySqlTlsMode(mysql.urlOptions);
     if (!greeting.offersTls || tlsMode.use == TlsMode::Use::Never)
         return false;
     if (tlsMode.isSaid || !usesConnectorJ5(mysql))
         return true;
-    const QVersionNumber said = greeting.version.said();
-    return said >= QVersionNumber(5, 7, 6) ||
-           (said >= QVersionNumber(5, 6, 26) && said < QVersionNumber(5, 7)) ||
-           (said >= QVersionNumber(5, 5, 45) && said < QVersionNumber(5, 6));
+    const QVersionNumber serverVersion = greeting.version.reportedVersion();
+    return serverVersion >= QVersionNumber(5, 7, 6) ||
+           (serverVersion >= QVersionNumber(5, 6, 26) && serverVersion < QVersionNumber(5, 7)) ||
+           (serverVersion >= QVersionNumber(5, 5, 45) && serverVersion < QVersionNumber(5, 6));
 }
 
 } // namespace das

@@ -6,15 +6,17 @@
 
 namespace das {
 
-/// Reads useSSL, requireSSL, verifyServerCertificate and sslMode of "key=value&key=value". With
-/// useSSL=true alone only Connector/J 5.1 checks the certificate.
-TlsMode tlsModeOf(const QString &urlOptions, bool isConnectorJ5 = true);
+/// Returns the TLS mode that the URL parameters useSSL, requireSSL, verifyServerCertificate and
+/// sslMode select. `urlOptions` has the form "key=value&key=value". If only useSSL=true is set,
+/// Connector/J 5.1 verifies the certificate and later versions do not.
+TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5 = true);
 
-/// Whether the driver of the plan is Connector/J 5.1, as far as jar and class tell.
+/// Returns true unless the driver's jar or class name shows a Connector/J newer than 5.1.
 bool usesConnectorJ5(const DatabaseConnection &mysql);
 
-/// Whether the driver of the plan encrypts with a server that greets so. Told nothing, Connector/J
-/// 8 does wherever it can, 5.1 where the server says 5.5.45, 5.6.26, 5.7.6 or newer.
+/// Returns whether the plan's JDBC driver encrypts its connection to the server that sent
+/// `greeting`. Without URL parameters, Connector/J 8 uses TLS whenever the server offers it, and
+/// Connector/J 5.1 only from server versions 5.5.45, 5.6.26 and 5.7.6 on.
 bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting);
 
 } // namespace das
