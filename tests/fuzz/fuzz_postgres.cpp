@@ -8,11 +8,11 @@ using namespace Qt::StringLiterals;
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
-    const qsizetype length = postgresLength(bytes.left(kPostgresHeader));
+    const qsizetype length = postgresBodyLength(bytes.left(kPostgresHeaderSize));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(bytes);
-    fuzz::require(!greeting || length == bytes.size() - kPostgresHeader,
+    fuzz::require(!greeting || length == bytes.size() - kPostgresHeaderSize,
                   u"only a whole answer is read"_s);
-    fuzz::require(!greeting || greeting->refusal.size() <= bytes.size(),
+    fuzz::require(!greeting || greeting->refusalReason.size() <= bytes.size(),
                   u"a refusal says no more than was sent"_s);
     return 0;
 }

@@ -9,42 +9,46 @@ namespace das {
 
 namespace {
 
-/// What psql would be given: it answers with a statement where the database is missing.
-QString creationQuestion(const DatabaseConnection &server, const QList<DatabasePlace> &places,
-                         const QString &database)
+/// Returns a query whose result is the CREATE DATABASE statement if the database is missing, and
+/// empty otherwise. It is the text for psql without the final gexec command.
+QString creationStatementQuery(const DatabaseConnection &server, const QList<DatabasePlace> &places,
+                               const QString &database)
 {
     DatabaseConnection owner = server;
-    owner.urlOptions.clear(); // which may name a schema
+    // The URL parameters may name a schema, which must not be created here.
+    owner.urlOptions.clear();
     const auto place = std::ranges::find(places, database, &DatabasePlace::database);
     if (place != places.end())
         owner.user = place->user;
     return owner.type->create(owner, database, false).remove(u"\\gexec\n"_s);
 }
 
-/// The error of the answer is in words for people; the results before it are kept.
-Result<SqlAnswer> askOne(const ProbeRun &run, const DatabaseConnection &server,
-                         const PostgresHandshake &handshake, const SqlSession &session)
+/// Runs one SQL session. Fails only if the helper program or the driver is unavailable. If a
+/// statement fails, the returned value has a user-facing error and the results of the earlier
+/// statements.
+Result<SqlAnswer> runPostgresSession(const ProbeRun &run, const DatabaseConnection &server,
+                                     const PostgresHandshake &handshake, const SqlSession &session)
 {
-    const auto reply = askPostgres(run, server, handshake, {session});
+    const auto reply = runPostgresSessions(run, server, handshake, {session});
     if (!reply)
         return tl::unexpected(reply.error());
     if (!reply->hasDriver)
         return fail(Text::tr("This requires the package %1").arg(kPostgresPackage));
     SqlAnswer answer = reply->answers.first();
-    if (const auto fault = faultOf(run, server, session, answer))
+    if (const auto fault = postgresSessionFault(run, server, session, answer))
         answer.error = failAs(*fault).value().message;
     return answer;
 }
 
-/// An answer that came to its end, or why it did not.
-Result<SqlAnswer> whole(const SqlAnswer &answer)
+/// Returns `answer`, or fails with its error if the session did not complete.
+Result<SqlAnswer> requireSuccess(const SqlAnswer &answer)
 {
     return answer.error.isEmpty() ? Result<SqlAnswer>(answer) : fail(answer.error);
 }
 
 } // namespace
 
-Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &created)
+Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QStringList &created)
 {
     const DatabaseConnection &server = input.plan.connection();
     const QList<DatabasePlace> places = databasePlaces(input);
@@ -55,58 +59,64 @@ Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &c
     const QList<PlannedDatabase> planned = plannedDatabases(input.plan);
     SqlSession session{handshake->database, server.user, passwordOf(input), {}};
     for (const PlannedDatabase &database : planned)
-        session.statements.append(creationQuestion(server, places, database.name));
-    const Result<SqlAnswer> missing = askOne(run, server, *handshake, session).and_then(whole);
-    if (!missing)
-        return tl::unexpected(missing.error());
-    QStringList names;
+        session.statements.append(creationStatementQuery(server, places, database.name));
+    const Result<SqlAnswer> creationStatements =
+        runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
+    if (!creationStatements)
+        return tl::unexpected(creationStatements.error());
+    QStringList missingNames;
     session.statements.clear();
     for (qsizetype i = 0; i < planned.size(); ++i) {
-        for (const QStringList &row : missing->results[i]) {
-            if (names.contains(planned[i].name)) // for another schema in it
+        for (const QStringList &row : creationStatements->results[i]) {
+            // A database is listed once for each schema in it, but is created only once.
+            if (missingNames.contains(planned[i].name))
                 continue;
-            names.append(planned[i].name);
+            missingNames.append(planned[i].name);
             session.statements.append(row.value(0));
         }
     }
-    if (names.isEmpty())
+    if (missingNames.isEmpty())
         return {};
-    // A busy server writes everything to its disk first, for each.
-    const ProbeRun patient = run.part(run.budget() * names.size());
-    const Result<SqlAnswer> done = askOne(patient, server, *handshake, session);
-    if (!done)
-        return tl::unexpected(done.error());
-    created += names.first(done->results.size());
-    return done->error.isEmpty() ? Result<>() : fail(done->error);
+    // Each CREATE DATABASE gets a full time budget, because a busy server first flushes its data to
+    // disk.
+    const ProbeRun extendedRun = run.part(run.budget() * missingNames.size());
+    const Result<SqlAnswer> creationResult =
+        runPostgresSession(extendedRun, server, *handshake, session);
+    if (!creationResult)
+        return tl::unexpected(creationResult.error());
+    created += missingNames.first(creationResult->results.size());
+    return creationResult->error.isEmpty() ? Result<>() : fail(creationResult->error);
 }
 
-Result<bool> fillOnPostgres(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
-                            const TableStatements &statements)
+Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
+                                  const DatabasePlace &place, const TableStatements &statements)
 {
     const DatabaseConnection &server = input.plan.connection();
     const PostgresHandshakeResult handshake =
         readPostgresGreeting(run, server, {place}, place.user);
     if (!handshake)
         return failAs(handshake.error().fault);
-    SqlSession session{place.database, place.user, place.password, {schemaQuestion(place)}};
-    const Result<SqlAnswer> answer = askOne(run, server, *handshake, session).and_then(whole);
+    SqlSession session{place.database, place.user, place.password, {schemaInfoQuery(place)}};
+    const Result<SqlAnswer> answer =
+        runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
     if (!answer)
         return tl::unexpected(answer.error());
-    const std::optional<PostgresSchema> schema = readSchema(*answer);
-    if (!schema || !schema->isThere || !schema->takesTables)
+    const std::optional<PostgresSchema> schema = parseSchemaInfo(*answer);
+    if (!schema || !schema->exists || !schema->canCreateTables)
         return fail(Text::tr("%1 has no schema there for the tables").arg(place.user));
-    if (schema->tables > 0)
+    if (schema->tableCount > 0)
         return false;
     const Result<QStringList> script = statements(false);
     if (!script)
         return tl::unexpected(script.error());
-    // One transaction: a script that fails leaves nothing.
-    const QString path =
+    // The script runs in one transaction, so that a failure leaves no tables behind.
+    const QString setSearchPath =
         u"SET LOCAL search_path TO "_s + quotedIdentifier(*server.type, schema->name);
-    session.statements = QStringList{u"BEGIN"_s, path} + *script + QStringList{u"COMMIT"_s};
-    return askOne(run, server, *handshake, session).and_then(whole).map([](const SqlAnswer &) {
-        return true;
-    });
+    session.statements =
+        QStringList{u"BEGIN"_s, setSearchPath} + *script + QStringList{u"COMMIT"_s};
+    return runPostgresSession(run, server, *handshake, session)
+        .and_then(requireSuccess)
+        .map([](const SqlAnswer &) { return true; });
 }
 
 } // namespace das

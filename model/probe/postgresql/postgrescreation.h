@@ -4,12 +4,13 @@
 
 namespace das {
 
-/// Creates the missing databases, each owned by the account that opens it, and adds their names to
-/// `created`.
-Result<> createOnPostgres(ProbeRun &run, const ProbeInput &input, QStringList &created);
+/// Creates the missing databases of the plan and appends their names to `created`. Each database is
+/// owned by the user of its datasource. Fails if the connection, the sign-in or a statement fails.
+Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QStringList &created);
 
-/// DatabaseClient::fill
-Result<bool> fillOnPostgres(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
-                            const TableStatements &statements);
+/// Implements DatabaseClient::createTables for PostgreSQL. Also fails if the user has no schema in
+/// which tables may be created.
+Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
+                                  const DatabasePlace &place, const TableStatements &statements);
 
 } // namespace das

@@ -11,14 +11,16 @@ namespace das {
 
 namespace {
 
-/// Of hundreds of nodes' own databases these speak for all.
-constexpr qsizetype kMaxLookedInto = 50;
+/// The test inspects at most this many datasources, because a large cluster has hundreds of local
+/// registry databases.
+constexpr qsizetype kMaxInspectedDatasources = 50;
 
-/// Reports the server and its encryption; false where nothing can be done beyond.
+/// Reports the server check and the encryption check. Returns false if one of them failed, in which
+/// case the remaining checks are skipped.
 bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
                      const PostgresHandshakeResult &handshake)
 {
-    const PostgresHandshake &seen = handshake ? *handshake : handshake.error().handshake;
+    const PostgresHandshake &observed = handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServer) {
         run.giveUp(kServer, handshake.error().fault, Text::tr("Requires the server"));
         return false;
@@ -31,108 +33,113 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
-    const QJsonObject facts{{u"offered"_s, seen.offersTls},
-                            {u"used"_s, !seen.tlsVersion.isEmpty()},
-                            {u"version"_s, seen.tlsVersion}};
+    const QJsonObject facts{{u"offered"_s, observed.offersTls},
+                            {u"used"_s, !observed.tlsVersion.isEmpty()},
+                            {u"version"_s, observed.tlsVersion}};
     if (tlsMode.use == TlsMode::Use::Never)
         run.report(kTls, ProbeStatus::Passed, Text::tr("The URL parameters turn off encryption"),
                    {}, facts);
-    else if (seen.tlsVersion.isEmpty())
+    else if (observed.tlsVersion.isEmpty())
         run.report(kTls, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
                    facts);
     else
         reportEncrypted(
-            run, tlsMode, seen.tlsVersion,
+            run, tlsMode, observed.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
             facts);
     return true;
 }
 
-/// The accounts of a server.
-struct Accounts {
-    QList<SqlSession> sessions; ///< of those that a password may be sent for
-    QList<ProbeFault> refused;  ///< why others do not get in
-    bool needScram = false;
+/// The state of the sign-ins of all database users of one PostgreSQL server.
+struct UserSignIns {
+    /// One session for each user whose password may safely be sent to the server.
+    QList<SqlSession> sessions;
+    /// One error for each user who cannot sign in.
+    QList<ProbeFault> failures;
+    bool needsScram = false;
 };
 
-/// Asks how each account signs in, that of the connection first.
-Accounts readAllGreetings(ProbeRun &run, const ProbeInput &input,
-                          const PostgresHandshakeResult &first, const QList<DatabasePlace> &places,
-                          PostgresHandshake &common)
+/// Requests the authentication method of each database user, and adds the methods to
+/// `sharedHandshake`. `firstHandshake` is the existing result for the connection's main user.
+UserSignIns collectUserSignIns(ProbeRun &run, const ProbeInput &input,
+                               const PostgresHandshakeResult &firstHandshake,
+                               const QList<DatabasePlace> &places,
+                               PostgresHandshake &sharedHandshake)
 {
-    Accounts accounts;
-    QStringList known;
-    const auto add = [&](const PostgresHandshakeResult &handshake, const QString &user,
-                         const QString &password) {
-        known.append(user);
+    UserSignIns signIns;
+    QStringList seenUsers;
+    const auto addUser = [&](const PostgresHandshakeResult &handshake, const QString &user,
+                             const QString &password) {
+        seenUsers.append(user);
         if (!handshake)
-            return accounts.refused.append(handshake.error().fault);
-        accounts.sessions.append({handshake->database, user, password, serverQuestions(places)});
-        common.signIns.insert(handshake->signIns);
-        accounts.needScram =
-            accounts.needScram || handshake->greeting.signIn == PostgresSignIn::Scram;
+            return signIns.failures.append(handshake.error().fault);
+        signIns.sessions.append({handshake->database, user, password, serverInfoQueries(places)});
+        sharedHandshake.authMethods.insert(handshake->authMethods);
+        signIns.needsScram =
+            signIns.needsScram || handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
-    add(first, input.plan.connection().user, passwordOf(input));
+    addUser(firstHandshake, input.plan.connection().user, passwordOf(input));
     for (const DatabasePlace &place : places) {
-        if (!known.contains(place.user))
-            add(readPostgresGreeting(run, input.plan.connection(), places, place.user), place.user,
-                place.password);
+        if (!seenUsers.contains(place.user))
+            addUser(readPostgresGreeting(run, input.plan.connection(), places, place.user),
+                    place.user, place.password);
     }
-    return accounts;
+    return signIns;
 }
 
-/// Signs all accounts in; false where the test cannot go on.
+/// Signs in as each user and reports the sign-in check. Returns false if no user could sign in.
 bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
-            Accounts &accounts, PostgresServer &server)
+            UserSignIns &signIns, PostgresServer &server)
 {
     const DatabaseConnection &connection = input.plan.connection();
-    const auto reply = askPostgres(run, connection, handshake, accounts.sessions);
+    const auto reply = runPostgresSessions(run, connection, handshake, signIns.sessions);
     if (!reply || !reply->hasDriver) {
         run.report(kSignIn, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
                    reply ? Text::tr("Install the package %1, and test again").arg(kPostgresPackage)
                          : reply.error().text());
         return false;
     }
-    for (qsizetype i = 0; i < accounts.sessions.size(); ++i) {
-        const SqlSession &session = accounts.sessions[i];
-        if (const auto fault = faultOf(run, connection, session, reply->answers[i]))
-            accounts.refused.append(*fault);
+    for (qsizetype i = 0; i < signIns.sessions.size(); ++i) {
+        const SqlSession &session = signIns.sessions[i];
+        if (const auto fault = postgresSessionFault(run, connection, session, reply->answers[i]))
+            signIns.failures.append(*fault);
         else
-            readServer(server, session.user, reply->answers[i]);
+            parseServerInfo(server, session.user, reply->answers[i]);
     }
-    const QStringList users = server.accounts.keys();
+    const QStringList users = server.users.keys();
     const ProbeFault fault =
-        accounts.refused.value(0, {Text::tr("%1 signed in").arg(listed(users)), {}});
-    run.report(kSignIn, accounts.refused.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+        signIns.failures.value(0, {Text::tr("%1 signed in").arg(listed(users)), {}});
+    run.report(kSignIn, signIns.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                fault.summary, fault.hint,
                {{u"version"_s, run.quoted(server.version)},
                 {u"accounts"_s, QJsonArray::fromStringList(users)}});
     return !users.isEmpty();
 }
 
-/// Looks into each database with the account that will use it.
-void readPlaces(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
-                PostgresServer &server)
+/// Reads the schema and the privileges of each datasource, signed in as the datasource's user.
+void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &handshake,
+                        PostgresServer &server)
 {
     QList<SqlSession> sessions;
-    QList<PostgresPlace *> asked;
-    for (PostgresPlace &place : server.places) {
-        if (sessions.size() == kMaxLookedInto || !server.databases.contains(place.database) ||
-            !server.accounts.contains(place.user))
+    QList<PostgresDatasource *> inspected;
+    for (PostgresDatasource &place : server.datasources) {
+        if (sessions.size() == kMaxInspectedDatasources ||
+            !server.databases.contains(place.database) || !server.users.contains(place.user))
             continue;
-        sessions.append({place.database, place.user, place.password, {schemaQuestion(place)}});
-        asked.append(&place);
+        sessions.append({place.database, place.user, place.password, {schemaInfoQuery(place)}});
+        inspected.append(&place);
     }
     if (sessions.isEmpty())
         return;
-    const auto reply = askPostgres(run, input.plan.connection(), handshake, sessions);
-    for (qsizetype i = 0; i < asked.size(); ++i) {
+    const auto reply = runPostgresSessions(run, input.plan.connection(), handshake, sessions);
+    for (qsizetype i = 0; i < inspected.size(); ++i) {
         const SqlAnswer answer =
             reply ? reply->answers[i] : SqlAnswer{{}, reply.error().text(), {}};
-        asked[i]->found = readSchema(answer);
-        asked[i]->fault =
-            faultOf(run, input.plan.connection(), sessions[i], answer).value_or(ProbeFault());
+        inspected[i]->schemaState = parseSchemaInfo(answer);
+        inspected[i]->fault =
+            postgresSessionFault(run, input.plan.connection(), sessions[i], answer)
+                .value_or(ProbeFault());
     }
 }
 
@@ -142,16 +149,17 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     PostgresServer server;
     const QList<DatabasePlace> places = databasePlaces(input);
     for (const DatabasePlace &place : places)
-        server.places.append({place});
-    const PostgresHandshakeResult first =
+        server.datasources.append({place});
+    const PostgresHandshakeResult firstHandshake =
         readPostgresGreeting(run, connection, places, connection.user);
-    if (!reportHandshake(run, connection, first))
+    if (!reportHandshake(run, connection, firstHandshake))
         return;
-    PostgresHandshake handshake = first ? *first : first.error().handshake;
-    Accounts accounts = readAllGreetings(run, input, first, places, handshake);
+    PostgresHandshake handshake =
+        firstHandshake ? *firstHandshake : firstHandshake.error().handshake;
+    UserSignIns signIns = collectUserSignIns(run, input, firstHandshake, places, handshake);
     QStringList missing;
-    if (signIn(run, input, handshake, accounts, server)) {
-        readPlaces(run, input, handshake, server);
+    if (signIn(run, input, handshake, signIns, server)) {
+        inspectDatasources(run, input, handshake, server);
         const CheckResult databases = databasesVerdict(input, server);
         missing = databases.facts[u"missing"_s].toVariant().toStringList();
         report(run, u"databases"_s, databases);
@@ -160,17 +168,18 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         report(run, u"settings"_s, settingsVerdict(input, server));
         report(run, u"connections"_s, connectionsVerdict(input, server));
     }
-    if (accounts.refused.isEmpty()) {
-        CheckResult driver = driverVerdict(input, accounts.needScram);
+    if (signIns.failures.isEmpty()) {
+        CheckResult driver = driverVerdict(input, signIns.needsScram);
         if (driver.status != ProbeStatus::Failed) {
-            // What encrypts speaks to the server itself.
+            // With TLS, the JDBC driver connects to the server directly and not through the relay.
             const std::unique_ptr<Relay> relay = handshake.tlsVersion.isEmpty()
                                                      ? postgresRelay(handshake, connection.port)
                                                      : nullptr;
-            const auto tried = jdbcVerdict(run, input, missing, relay ? relay->port() : 0);
-            // The server has proved itself: a slow start of Java says nothing against it.
-            if (tried && run.remainingMs() > 0)
-                driver = *tried;
+            const auto jdbcResult = jdbcVerdict(run, input, missing, relay ? relay->port() : 0);
+            // The other checks have already reached the server, so a timeout caused by a slow start
+            // of Java is not reported as a failure.
+            if (jdbcResult && run.remainingMs() > 0)
+                driver = *jdbcResult;
         }
         report(run, u"driver"_s, driver);
     }
@@ -181,7 +190,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
 
 DatabaseClient postgresClient()
 {
-    return {{}, testPostgres, createOnPostgres, fillOnPostgres};
+    return {{}, testPostgres, createPostgresDatabases, createPostgresTables};
 }
 
 } // namespace das

@@ -7,29 +7,30 @@ namespace das {
 
 namespace {
 
-/// In the form that means the same whatever standard_conforming_strings is.
-QString quotedText(const QString &text)
+/// Returns `text` as an E'...' string literal, which does not depend on the server setting
+/// standard_conforming_strings.
+QString postgresLiteral(const QString &text)
 {
     return u"E'"_s + QString(text).replace(u'\\', u"\\\\"_s).replace(u'\'', u"''"_s) + u'\'';
 }
 
-QString quotedTexts(const QStringList &texts)
+QString postgresLiteralList(const QStringList &texts)
 {
     QStringList quoted;
     for (const QString &text : texts)
-        quoted.append(quotedText(text));
+        quoted.append(postgresLiteral(text));
     return quoted.join(u',');
 }
 
-/// The server's words without those of the library round them.
-QString saidIn(const QString &error)
+/// Returns the server's message from a libpq error text, without the prefix that libpq adds.
+QString extractServerMessage(const QString &error)
 {
-    QString said = error;
-    for (const QLatin1StringView mark : {"FATAL: "_L1, "ERROR: "_L1}) {
-        if (const qsizetype at = said.lastIndexOf(mark); at >= 0)
-            said = said.sliced(at + mark.size());
+    QString message = error;
+    for (const QLatin1StringView prefix : {"FATAL: "_L1, "ERROR: "_L1}) {
+        if (const qsizetype index = message.lastIndexOf(prefix); index >= 0)
+            message = message.sliced(index + prefix.size());
     }
-    return said.trimmed().section(u'\n', 0, 0);
+    return message.trimmed().section(u'\n', 0, 0);
 }
 
 bool isTrue(const QString &cell)
@@ -39,19 +40,21 @@ bool isTrue(const QString &cell)
 
 } // namespace
 
-Result<SqlReply> askPostgres(const ProbeRun &run, const DatabaseConnection &server,
-                             const PostgresHandshake &handshake, const QList<SqlSession> &sessions)
+Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
+                                     const PostgresHandshake &handshake,
+                                     const QList<SqlSession> &sessions)
 {
     const std::unique_ptr<Relay> relay = postgresRelay(handshake, server.port);
     return askBySql(run, {u"QPSQL"_s, u"127.0.0.1"_s, relay->port(),
                           u"gssencmode=disable;sslmode=disable"_s, sessions});
 }
 
-std::optional<ProbeFault> faultOf(const ProbeRun &run, const DatabaseConnection &server,
-                                  const SqlSession &session, const SqlAnswer &answer)
+std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
+                                               const DatabaseConnection &server,
+                                               const SqlSession &session, const SqlAnswer &answer)
 {
     if (!answer.error.isEmpty())
-        return postgresFault(run.quoted(saidIn(answer.error)), answer.code,
+        return postgresFault(run.quoted(extractServerMessage(answer.error)), answer.code,
                              {session.user, databaseTarget(server)});
     if (answer.results.size() == session.statements.size())
         return std::nullopt;
@@ -63,7 +66,7 @@ std::optional<ProbeFault> faultOf(const ProbeRun &run, const DatabaseConnection 
                                "way. Or allow more time for the test")};
 }
 
-QStringList serverQuestions(const QList<DatabasePlace> &places)
+QStringList serverInfoQueries(const QList<DatabasePlace> &places)
 {
     QStringList names;
     QStringList lowerNames;
@@ -71,52 +74,56 @@ QStringList serverQuestions(const QList<DatabasePlace> &places)
         names.append(place.database);
         lowerNames.append(place.database.toLower());
     }
-    names.append(QString()); // IN () is an error
-    return {u"SELECT current_setting('server_version'), current_setting('server_version_num'), "
-            "NOT pg_is_in_recovery() AND current_setting('default_transaction_read_only') = 'off', "
-            "CAST(current_setting('max_connections') AS int) - "
-            "CAST(current_setting('superuser_reserved_connections') AS int), "
-            "(SELECT sum(numbackends) FROM pg_stat_database)"_s,
-            u"SELECT CASE WHEN rolsuper THEN -1 ELSE rolconnlimit END, rolcreatedb OR rolsuper "
-            "FROM pg_roles WHERE rolname = current_user"_s,
-            u"SELECT datname, pg_get_userbyid(datdba), pg_encoding_to_char(encoding), datconnlimit "
-            "FROM pg_database WHERE datname IN (%1) OR lower(datname) IN (%2)"_s.arg(
-                quotedTexts(names), quotedTexts(lowerNames + QStringList(QString())))};
+    // The empty name keeps the list valid, because "IN ()" is a syntax error.
+    names.append(QString());
+    return {
+        u"SELECT current_setting('server_version'), current_setting('server_version_num'), "
+        "NOT pg_is_in_recovery() AND current_setting('default_transaction_read_only') = 'off', "
+        "CAST(current_setting('max_connections') AS int) - "
+        "CAST(current_setting('superuser_reserved_connections') AS int), "
+        "(SELECT sum(numbackends) FROM pg_stat_database)"_s,
+        u"SELECT CASE WHEN rolsuper THEN -1 ELSE rolconnlimit END, rolcreatedb OR rolsuper "
+        "FROM pg_roles WHERE rolname = current_user"_s,
+        u"SELECT datname, pg_get_userbyid(datdba), pg_encoding_to_char(encoding), datconnlimit "
+        "FROM pg_database WHERE datname IN (%1) OR lower(datname) IN (%2)"_s.arg(
+            postgresLiteralList(names), postgresLiteralList(lowerNames + QStringList(QString())))};
 }
 
-void readServer(PostgresServer &server, const QString &user, const SqlAnswer &answer)
+void parseServerInfo(PostgresServer &server, const QString &user, const SqlAnswer &answer)
 {
     const QStringList settings = answer.results.value(0).value(0);
-    const QStringList account = answer.results.value(1).value(0);
+    const QStringList role = answer.results.value(1).value(0);
     server.version = settings.value(0).section(u' ', 0, 0);
     server.versionNumber = settings.value(1).toInt();
-    server.takesChanges = isTrue(settings.value(2));
+    server.isWritable = isTrue(settings.value(2));
     server.maxConnections = settings.value(3).toInt();
-    server.others = settings.value(4).toInt() - 1; // one of them is this test
-    server.accounts.insert(user, {account.value(0).toInt(), isTrue(account.value(1))});
+    // The number of backends includes the connection of this test.
+    server.otherConnections = settings.value(4).toInt() - 1;
+    server.users.insert(user, {role.value(0).toInt(), isTrue(role.value(1))});
     for (const QStringList &row : answer.results.value(2))
         server.databases.insert(row.value(0), {row.value(1), row.value(2), row.value(3).toInt()});
 }
 
-QString schemaQuestion(const DatabasePlace &place)
+QString schemaInfoQuery(const DatabasePlace &place)
 {
-    const QString tables = u"(SELECT count(*) FROM pg_class c WHERE c.relnamespace = n.oid AND "
-                           "c.relkind IN ('r', 'p')%1)"_s;
+    const QString tableCountQuery =
+        u"(SELECT count(*) FROM pg_class c WHERE c.relnamespace = n.oid AND "
+        "c.relkind IN ('r', 'p')%1)"_s;
     return u"SELECT s.name, n.oid IS NOT NULL, "
            "coalesce(has_schema_privilege(n.oid, 'USAGE') AND "
            "has_schema_privilege(n.oid, 'CREATE'), false), "_s +
-           tables.arg(QString()) + u", "_s +
-           tables.arg(u" AND NOT (has_table_privilege(c.oid, 'SELECT') AND "
-                      "has_table_privilege(c.oid, 'INSERT') AND "
-                      "has_table_privilege(c.oid, 'UPDATE') AND "
-                      "has_table_privilege(c.oid, 'DELETE'))"_s) +
+           tableCountQuery.arg(QString()) + u", "_s +
+           tableCountQuery.arg(u" AND NOT (has_table_privilege(c.oid, 'SELECT') AND "
+                               "has_table_privilege(c.oid, 'INSERT') AND "
+                               "has_table_privilege(c.oid, 'UPDATE') AND "
+                               "has_table_privilege(c.oid, 'DELETE'))"_s) +
            u" FROM (SELECT "_s +
            (place.schema.isEmpty() ? u"current_schema()"_s
-                                   : u"CAST(%1 AS name)"_s.arg(quotedText(place.schema))) +
+                                   : u"CAST(%1 AS name)"_s.arg(postgresLiteral(place.schema))) +
            u" AS name) s LEFT JOIN pg_namespace n ON n.nspname = s.name"_s;
 }
 
-std::optional<PostgresSchema> readSchema(const SqlAnswer &answer)
+std::optional<PostgresSchema> parseSchemaInfo(const SqlAnswer &answer)
 {
     if (answer.results.value(0).isEmpty())
         return std::nullopt;

@@ -8,23 +8,29 @@
 
 namespace das {
 
-/// What has Qt's driver for it.
+/// The Debian package that contains the Qt SQL driver for PostgreSQL.
 inline constexpr QLatin1StringView kPostgresPackage{"libqt6sql6-psql"};
 
-/// Several sessions through one door.
-Result<SqlReply> askPostgres(const ProbeRun &run, const DatabaseConnection &server,
-                             const PostgresHandshake &handshake, const QList<SqlSession> &sessions);
+/// Runs SQL sessions on a PostgreSQL server through one postgresRelay(). Fails if the das-sql
+/// helper program fails; the errors of single sessions are part of the reply.
+Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
+                                     const PostgresHandshake &handshake,
+                                     const QList<SqlSession> &sessions);
 
-/// Why a session did not come to its end; nothing where it did.
-std::optional<ProbeFault> faultOf(const ProbeRun &run, const DatabaseConnection &server,
-                                  const SqlSession &session, const SqlAnswer &answer);
+/// Returns the reason why a session did not complete, or std::nullopt if all its statements ran.
+std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
+                                               const DatabaseConnection &server,
+                                               const SqlSession &session, const SqlAnswer &answer);
 
-/// What an account asks about itself, the server and the databases of `places`.
-QStringList serverQuestions(const QList<DatabasePlace> &places);
-void readServer(PostgresServer &server, const QString &user, const SqlAnswer &answer);
+/// Returns the queries for the server settings, the current user and the databases of
+/// `datasources`.
+QStringList serverInfoQueries(const QList<DatabasePlace> &places);
+/// Stores the results of serverInfoQueries(), which were run as `user`, in `server`.
+void parseServerInfo(PostgresServer &server, const QString &user, const SqlAnswer &answer);
 
-/// What the account of a purpose asks in its database.
-QString schemaQuestion(const DatabasePlace &place);
-std::optional<PostgresSchema> readSchema(const SqlAnswer &answer);
+/// Returns the query for the schema of a datasource and the current user's privileges in it.
+QString schemaInfoQuery(const DatabasePlace &place);
+/// Parses the result of schemaInfoQuery(). Returns std::nullopt if there is no result row.
+std::optional<PostgresSchema> parseSchemaInfo(const SqlAnswer &answer);
 
 } // namespace das

@@ -8,44 +8,46 @@ namespace das {
 
 namespace {
 
-/// More than this is no answer to any of our questions.
-constexpr qint64 kMaxBytes = qint64(256) * 1024 * 1024;
-/// No message before the end of a sign-in is anywhere near this long.
+/// The limit for the data relayed in each direction. No valid session of DAS Setup needs more.
+constexpr qint64 kMaxRelayedBytes = qint64(256) * 1024 * 1024;
+/// The longest message that is accepted during the sign-in, in bytes.
 constexpr qsizetype kMaxRelayedPacketLength = 16 * 1024;
 
-constexpr int kFree = int(PostgresSignIn::Free);
-constexpr int kScram = int(PostgresSignIn::Scram);
+constexpr int kAuthOkCode = int(PostgresAuthMethod::NoPassword);
+constexpr int kAuthScramCode = int(PostgresAuthMethod::Scram);
 
-bool asksForPassword(int code)
+bool isPasswordRequest(int code)
 {
-    return code == int(PostgresSignIn::ClearText) || code == int(PostgresSignIn::Md5) ||
-           code == kScram;
+    return code == int(PostgresAuthMethod::ClearText) || code == int(PostgresAuthMethod::Md5) ||
+           code == kAuthScramCode;
 }
 
-int numberAt(const QByteArray &bytes, qsizetype at)
+int readInt32(const QByteArray &bytes, qsizetype offset)
 {
-    return bytes.size() < at + 4 ? 0 : qFromBigEndian<qint32>(bytes.constData() + at);
+    return bytes.size() < offset + 4 ? 0 : qFromBigEndian<qint32>(bytes.constData() + offset);
 }
 
-QByteArray message(char type, const QByteArray &body)
+QByteArray postgresMessage(char type, const QByteArray &body)
 {
     QByteArray length(4, '\0');
     qToBigEndian(qint32(body.size() + 4), length.data());
     return type + length + body;
 }
 
-/// Once all that is on its way to the client has been written.
-void refuse(QTcpSocket *client)
+/// Sends an error to the client and disconnects it, after the pending data has been written.
+void refuseClient(QTcpSocket *client)
 {
     QTimer::singleShot(0, client, [client] {
         if (client->state() != QAbstractSocket::ConnectedState)
             return;
-        client->write(message('E', "SFATAL\0C28000\0M"_ba + kWeakerSignIn + "\0\0"_ba));
+        client->write(
+            postgresMessage('E', "SFATAL\0C28000\0M"_ba + kAuthDowngradeMessage + "\0\0"_ba));
         client->disconnectFromHost();
     });
 }
 
-/// The way of one client.
+/// Connects one relay client to the PostgreSQL server, and filters the server's messages with a
+/// PostgresGuard.
 class GuardedConnection : public QObject {
 public:
     GuardedConnection(QTcpSocket *client, PostgresHandshake handshake, int port)
@@ -58,55 +60,58 @@ public:
         connect(&m_server, &QAbstractSocket::errorOccurred, client,
                 [client] { client->disconnectFromHost(); });
         if (m_handshake.tlsVersion.isEmpty()) {
-            connect(&m_server, &QSslSocket::connected, this, &GuardedConnection::listen);
+            connect(&m_server, &QSslSocket::connected, this,
+                    &GuardedConnection::waitForStartupPacket);
         } else {
             connect(&m_server, &QSslSocket::connected, this,
                     [this] { m_server.write(tlsRequest()); });
-            connect(&m_server, &QSslSocket::readyRead, this, &GuardedConnection::encrypt,
+            connect(&m_server, &QSslSocket::readyRead, this, &GuardedConnection::startTls,
                     Qt::SingleShotConnection);
-            connect(&m_server, &QSslSocket::encrypted, this, &GuardedConnection::listen);
+            connect(&m_server, &QSslSocket::encrypted, this,
+                    &GuardedConnection::waitForStartupPacket);
         }
         m_server.connectToHost(m_handshake.address, quint16(port));
     }
 
 private:
-    void encrypt()
+    void startTls()
     {
         if (m_server.read(1) == "S")
             m_server.startClientEncryption();
         else
-            refuse(m_client); // at first it did encrypt
+            // The server offered TLS during the first handshake, but no longer does.
+            refuseClient(m_client);
     }
 
-    void listen()
+    void waitForStartupPacket()
     {
-        connect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::begin);
-        begin();
+        connect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::startForwarding);
+        startForwarding();
     }
 
-    /// Waits for the first packet, which holds names and values, each with a NUL behind it; a
-    /// question for encryption before it has none.
-    void begin()
+    /// Waits for the client's startup packet, reads the user name from it and starts forwarding. A
+    /// preceding request for encryption is declined, because the relay handles TLS itself.
+    void startForwarding()
     {
-        constexpr qsizetype kHead = 8;
-        if (numberAt(m_client->peek(kHead), 0) == kHead) {
-            m_client->skip(kHead);
+        constexpr qsizetype kStartupHeaderSize = 8;
+        if (readInt32(m_client->peek(kStartupHeaderSize), 0) == kStartupHeaderSize) {
+            m_client->skip(kStartupHeaderSize);
             m_client->write("N");
         }
         const QByteArray packet = m_client->peek(kMaxRelayedPacketLength);
-        if (packet.size() < kHead || packet.size() < numberAt(packet, 0))
+        if (packet.size() < kStartupHeaderSize || packet.size() < readInt32(packet, 0))
             return;
-        disconnect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::begin);
-        const QList<QByteArray> fields = packet.sliced(kHead).split('\0');
+        disconnect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::startForwarding);
+        const QList<QByteArray> fields = packet.sliced(kStartupHeaderSize).split('\0');
         const QString user = QString::fromUtf8(fields.value(fields.indexOf("user") + 1));
-        joinSockets(m_client, &m_server, kMaxBytes);
-        joinSockets(&m_server, m_client, kMaxBytes,
-                    [this, guard = std::make_shared<PostgresGuard>(m_handshake.signIns.value(
-                               user, PostgresSignIn::Scram))](const QByteArray &bytes) {
-                        const QByteArray passed = guard->pass(bytes);
+        joinSockets(m_client, &m_server, kMaxRelayedBytes);
+        joinSockets(&m_server, m_client, kMaxRelayedBytes,
+                    [this, guard = std::make_shared<PostgresGuard>(m_handshake.authMethods.value(
+                               user, PostgresAuthMethod::Scram))](const QByteArray &bytes) {
+                        const QByteArray forwarded = guard->filter(bytes);
                         if (guard->hasRefused())
-                            refuse(m_client);
-                        return passed;
+                            refuseClient(m_client);
+                        return forwarded;
                     });
     }
 
@@ -117,40 +122,44 @@ private:
 
 } // namespace
 
-QByteArray PostgresGuard::pass(const QByteArray &bytes)
+QByteArray PostgresGuard::filter(const QByteArray &bytes)
 {
-    m_waiting += bytes;
-    QByteArray passed;
-    while (m_state == State::SigningIn && m_waiting.size() >= kPostgresHeader) {
-        const qsizetype length = 1 + qsizetype(numberAt(m_waiting, 1));
-        if (length < kPostgresHeader || length > kMaxRelayedPacketLength)
+    m_buffer += bytes;
+    QByteArray forwarded;
+    while (m_state == State::SigningIn && m_buffer.size() >= kPostgresHeaderSize) {
+        const qsizetype length = 1 + qsizetype(readInt32(m_buffer, 1));
+        if (length < kPostgresHeaderSize || length > kMaxRelayedPacketLength)
             m_state = State::Refused;
-        else if (m_waiting.size() < length)
-            return passed;
+        else if (m_buffer.size() < length)
+            return forwarded;
         else
-            passed += passRequest(m_waiting.first(length));
-        m_waiting.remove(0, length);
+            forwarded += filterMessage(m_buffer.first(length));
+        m_buffer.remove(0, length);
     }
     if (m_state == State::SignedIn)
-        passed += std::exchange(m_waiting, {});
-    return passed;
+        forwarded += std::exchange(m_buffer, {});
+    return forwarded;
 }
 
-QByteArray PostgresGuard::passRequest(const QByteArray &answer)
+QByteArray PostgresGuard::filterMessage(const QByteArray &serverMessage)
 {
-    if (answer.front() != 'R')
-        return answer;
-    const int code = numberAt(answer, kPostgresHeader);
-    if (code == kFree)
+    if (serverMessage.front() != 'R')
+        return serverMessage;
+    const int code = readInt32(serverMessage, kPostgresHeaderSize);
+    if (code == kAuthOkCode)
         m_state = State::SignedIn;
-    // The codes grow with the strength. Who asked for no password at first gets none readable.
-    if (asksForPassword(code) && code < (asksForPassword(int(m_first)) ? int(m_first) : kScram)) {
+    // A higher code means a stronger method. If the server did not request a password during the
+    // first handshake, only SCRAM is allowed now.
+    if (isPasswordRequest(code) &&
+        code < (isPasswordRequest(int(m_initialMethod)) ? int(m_initialMethod) : kAuthScramCode)) {
         m_state = State::Refused;
         return {};
     }
-    // The form that is bound to the encryption is left out: the client knows of none.
-    return code == kScram ? message('R', answer.sliced(kPostgresHeader, 4) + "SCRAM-SHA-256\0\0"_ba)
-                          : answer;
+    // SCRAM with channel binding is removed from the offer, because the client does not use TLS.
+    return code == kAuthScramCode
+               ? postgresMessage('R', serverMessage.sliced(kPostgresHeaderSize, 4) +
+                                          "SCRAM-SHA-256\0\0"_ba)
+               : serverMessage;
 }
 
 std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port)

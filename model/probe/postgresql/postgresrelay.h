@@ -5,27 +5,33 @@
 
 namespace das {
 
-/// Lets the answers of a server through until it asks for a password in a weaker way than at first,
-/// in which the client would send it readable. libpq refuses that by itself from version 16 on.
+/// Protects the password from an authentication downgrade by filtering the messages of a PostgreSQL
+/// server.
+///
+/// The guard blocks a password request that uses a weaker method than the server requested during
+/// the first handshake. libpq has such a protection only since version 16.
 class PostgresGuard {
 public:
-    explicit PostgresGuard(PostgresSignIn first) : m_first(first) {}
+    explicit PostgresGuard(PostgresAuthMethod initialMethod) : m_initialMethod(initialMethod) {}
 
-    /// What the client gets of these bytes; nothing from such a question on.
-    QByteArray pass(const QByteArray &bytes);
+    /// Returns the part of the server's `bytes` that may be forwarded to the client. Incomplete
+    /// sign-in messages are buffered. Nothing is forwarded after a downgrade was detected.
+    QByteArray filter(const QByteArray &bytes);
     bool hasRefused() const { return m_state == State::Refused; }
 
 private:
     enum class State : quint8 { SigningIn, SignedIn, Refused };
 
-    QByteArray passRequest(const QByteArray &answer);
+    QByteArray filterMessage(const QByteArray &serverMessage);
 
-    PostgresSignIn m_first;
+    PostgresAuthMethod m_initialMethod;
     State m_state = State::SigningIn;
-    QByteArray m_waiting; ///< the beginning of a message
+    /// The received bytes of a message that is not complete yet.
+    QByteArray m_buffer;
 };
 
-/// A way through `door` with such a guard, for clients that do not encrypt: the relay does.
+/// Returns a local relay to the server of `handshake` that applies a PostgresGuard to each
+/// connection. Clients connect without TLS; the relay uses TLS if the handshake did.
 std::unique_ptr<Relay> postgresRelay(const PostgresHandshake &handshake, int port);
 
 } // namespace das

@@ -21,39 +21,41 @@ QString quotedName(const QString &name)
     return quotedIdentifier(type, name);
 }
 
-/// What keeps the account of a purpose from its tables; an empty summary where nothing does.
-ProbeFault faultOf(const PostgresPlace &place)
+/// Returns the reason why the user of a datasource cannot create or use its tables. The summary is
+/// empty if the user can.
+ProbeFault findPrivilegeFault(const PostgresDatasource &place)
 {
-    if (!place.found)
+    if (!place.schemaState)
         return place.fault;
-    const PostgresSchema &schema = *place.found;
-    const QString inDatabase = Text::tr("As the owner of the database %1: ").arg(place.database);
-    if (!schema.isThere)
+    const PostgresSchema &schema = *place.schemaState;
+    const QString hintPrefix = Text::tr("As the owner of the database %1: ").arg(place.database);
+    if (!schema.exists)
         return {
             Text::tr("%1 has no schema %2 for %3")
                 .arg(place.database, schema.name.isEmpty() ? u"public"_s : schema.name, place.user),
-            inDatabase + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
+            hintPrefix + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
                              quotedName(schema.name.isEmpty() ? place.user : schema.name),
                              quotedName(place.user))};
-    const bool isByScript =
+    const bool isCreatedByScript =
         place.tables == TableSource::ServerScript || place.tables == TableSource::MetricsScript;
-    const bool needsTables = schema.tables == 0 || !isByScript;
-    if (needsTables && !schema.takesTables)
+    const bool needsTables = schema.tableCount == 0 || !isCreatedByScript;
+    if (needsTables && !schema.canCreateTables)
         return {Text::tr("%1 cannot create tables in %2").arg(place.user, place.database),
-                inDatabase + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
+                hintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
                                                                    quotedName(place.user))};
-    if (schema.closedTables > 0)
+    if (schema.inaccessibleTableCount > 0)
         return {Text::tr("%1 cannot read and write %2 of the %3 tables in %4")
-                    .arg(place.user, localNumber(schema.closedTables), localNumber(schema.tables),
-                         place.database),
-                inDatabase + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
+                    .arg(place.user, localNumber(schema.inaccessibleTableCount),
+                         localNumber(schema.tableCount), place.database),
+                hintPrefix + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
                              "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
                                  quotedName(schema.name), quotedName(place.user))};
     return {};
 }
 
-/// Drivers before 42.2, and those for Java 6 and 7, know md5 only (seen with 9.3 to 42.7).
-bool knowsScram(const JarSurvey &jar)
+/// Returns whether the JDBC driver supports SCRAM. Versions before 42.2 and the builds for Java 6
+/// and 7 only support MD5 (observed with versions 9.3 to 42.7).
+bool supportsScram(const JarSurvey &jar)
 {
     return jar.version >= QVersionNumber(42, 2) && !jar.name().contains("jre6"_L1) &&
            !jar.name().contains("jre7"_L1);
@@ -68,16 +70,14 @@ CheckResult databasesVerdict(const ProbeInput &input, const PostgresServer &serv
         server.databases.keys(),
         {},
         user,
-        [&](const QString & /*database*/) {
-            return server.accounts.value(user).mayCreateDatabases;
-        },
+        [&](const QString & /*database*/) { return server.users.value(user).mayCreateDatabases; },
         Text::tr(
             "Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB")
             .arg(quotedName(user))};
-    for (const PostgresPlace &place : server.places) {
-        if (place.found)
+    for (const PostgresDatasource &place : server.datasources) {
+        if (place.schemaState)
             found.tableCounts.insert(place.database, found.tableCounts[place.database].toInt() +
-                                                         place.found->tables);
+                                                         place.schemaState->tableCount);
     }
     return databasesVerdict(input, found);
 }
@@ -86,27 +86,28 @@ CheckResult rightsVerdict(const PostgresServer &server)
 {
     if (server.databases.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
-    ProbeFault first; // in words, the others by name
-    QStringList databases;
-    for (const PostgresPlace &place : server.places) {
+    // Only the first fault is described in full. The other databases are listed by name.
+    ProbeFault firstFault;
+    QStringList affectedDatabases;
+    for (const PostgresDatasource &place : server.datasources) {
         if (!server.databases.contains(place.database))
             continue;
-        const ProbeFault fault = faultOf(place);
+        const ProbeFault fault = findPrivilegeFault(place);
         if (fault.summary.isEmpty())
             continue;
-        if (databases.isEmpty())
-            first = fault;
-        if (!databases.contains(place.database))
-            databases.append(place.database);
+        if (affectedDatabases.isEmpty())
+            firstFault = fault;
+        if (!affectedDatabases.contains(place.database))
+            affectedDatabases.append(place.database);
     }
-    const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(databases)}};
-    if (databases.size() > 1)
-        first.summary +=
-            u"; "_s + Text::tr("similar problems with %1").arg(listed(databases.mid(1)));
-    if (!databases.isEmpty())
-        return {ProbeStatus::Failed, first.summary, first.hint, facts};
+    const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(affectedDatabases)}};
+    if (affectedDatabases.size() > 1)
+        firstFault.summary +=
+            u"; "_s + Text::tr("similar problems with %1").arg(listed(affectedDatabases.mid(1)));
+    if (!affectedDatabases.isEmpty())
+        return {ProbeStatus::Failed, firstFault.summary, firstFault.hint, facts};
     return {ProbeStatus::Passed,
-            Text::tr("%1 has all privileges on every database").arg(listed(server.accounts.keys())),
+            Text::tr("%1 has all privileges on every database").arg(listed(server.users.keys())),
             {},
             facts};
 }
@@ -114,19 +115,19 @@ CheckResult rightsVerdict(const PostgresServer &server)
 CheckResult encodingVerdict(const PostgresServer &server)
 {
     QJsonObject databases;
-    QStringList narrow;
-    for (const PostgresPlace &place : server.places) {
+    QStringList nonUtf8Databases;
+    for (const PostgresDatasource &place : server.datasources) {
         if (!server.databases.contains(place.database) || databases.contains(place.database))
             continue;
         const QString encoding = server.databases.value(place.database).encoding;
         databases.insert(place.database, QJsonObject{{u"characterSet"_s, encoding}});
         if (encoding != "UTF8"_L1 && place.tables == TableSource::ServerScript)
-            narrow.append(u"%1 (%2)"_s.arg(place.database, encoding));
+            nonUtf8Databases.append(u"%1 (%2)"_s.arg(place.database, encoding));
     }
     const QJsonObject facts{{u"databases"_s, databases}};
-    if (!narrow.isEmpty())
+    if (!nonUtf8Databases.isEmpty())
         return {ProbeStatus::Warned,
-                Text::tr("%1 cannot store all letters of user names").arg(listed(narrow)),
+                Text::tr("%1 cannot store all letters of user names").arg(listed(nonUtf8Databases)),
                 Text::tr("Create the databases again with ENCODING 'UTF8' TEMPLATE template0"),
                 facts};
     return {ProbeStatus::Passed,
@@ -140,27 +141,28 @@ CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &serve
 {
     QJsonObject tables;
     QStringList scripts;
-    for (const PostgresPlace &place : server.places) {
-        const bool isThere = place.found && place.found->tables > 0;
+    for (const PostgresDatasource &place : server.datasources) {
+        const bool tablesExist = place.schemaState && place.schemaState->tableCount > 0;
         const QString script =
             tableScript(*input.plan.connection().type, profileOf(input), place.tables, false);
-        tables.insert(place.database, isThere            ? u"there"_s
+        tables.insert(place.database, tablesExist        ? u"there"_s
                                       : script.isEmpty() ? u"server"_s
                                                          : script);
-        if (!isThere && !script.isEmpty() && !scripts.contains(script))
+        if (!tablesExist && !script.isEmpty() && !scripts.contains(script))
             scripts.append(script);
     }
     const QJsonObject facts{{u"tables"_s, tables}};
-    const QString choice = urlOption(input.plan.connection().urlOptions, u"targetServerType"_s);
-    if (!server.takesChanges && choice.isEmpty())
+    const QString targetServerType =
+        urlOption(input.plan.connection().urlOptions, u"targetServerType"_s);
+    if (!server.isWritable && targetServerType.isEmpty())
         return {ProbeStatus::Failed, Text::tr("The server is read-only"),
                 Text::tr("Enter the primary server, not a standby. Or add targetServerType=primary "
                          "to the JDBC URL"),
                 facts};
-    constexpr int kKnowsOnConflict = 90500;
+    constexpr int kFirstVersionWithOnConflict = 90500;
     const bool needsOnConflict =
         input.profile == nullptr || input.profile->traits.writeOptimizedStore;
-    if (server.versionNumber < kKnowsOnConflict && needsOnConflict)
+    if (server.versionNumber < kFirstVersionWithOnConflict && needsOnConflict)
         return {
             ProbeStatus::Warned,
             Text::tr(
@@ -168,8 +170,8 @@ CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &serve
                 .arg(server.version),
             Text::tr("Use PostgreSQL 9.5 or newer"), facts};
     return {ProbeStatus::Passed,
-            server.takesChanges ? Text::tr("PostgreSQL %1 is supported").arg(server.version)
-                                : Text::tr("A standby, which the driver skips"),
+            server.isWritable ? Text::tr("PostgreSQL %1 is supported").arg(server.version)
+                              : Text::tr("A standby, which the driver skips"),
             scripts.isEmpty()
                 ? QString()
                 : Text::tr("%1 or -Dsetup creates the tables").arg(scripts.join(u", "_s)),
@@ -178,33 +180,36 @@ CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &serve
 
 CheckResult connectionsVerdict(const ProbeInput &input, const PostgresServer &server)
 {
-    QMap<QString, int> ofAccounts;
-    QMap<QString, int> ofDatabases;
-    QSet<QString> purposes;
-    for (const PostgresPlace &place : server.places) {
-        if (purposes.contains(place.purpose)) // each node opens its own alone
+    QMap<QString, int> poolsByUser;
+    QMap<QString, int> poolsByDatabase;
+    QSet<QString> seenPurposes;
+    for (const PostgresDatasource &place : server.datasources) {
+        // Each node opens only one of the local registry databases, so they count once.
+        if (seenPurposes.contains(place.purpose))
             continue;
-        purposes.insert(place.purpose);
-        ++ofAccounts[place.user];
+        seenPurposes.insert(place.purpose);
+        ++poolsByUser[place.user];
         if (place.purpose != "local"_L1)
-            ++ofDatabases[place.database];
+            ++poolsByDatabase[place.database];
     }
     QList<ConnectionShare> shares;
-    const auto add = [&shares](const QString &name, int limit, int pools, const QString &what) {
-        const QString statement = u"ALTER %1 %2 CONNECTION LIMIT "_s.arg(what, quotedName(name));
+    const auto addLimit = [&shares](const QString &name, int limit, int pools,
+                                    const QString &objectType) {
+        const QString statement =
+            u"ALTER %1 %2 CONNECTION LIMIT "_s.arg(objectType, quotedName(name));
         if (limit >= 0)
-            shares.append({name, limit, pools, [statement](qsizetype most) {
-                               return statement + QString::number(most);
+            shares.append({name, limit, pools, [statement](qsizetype newLimit) {
+                               return statement + QString::number(newLimit);
                            }});
     };
-    for (auto it = ofAccounts.cbegin(); it != ofAccounts.cend(); ++it)
-        add(it.key(), server.accounts.value(it.key()).connections, *it, u"ROLE"_s);
-    for (auto it = ofDatabases.cbegin(); it != ofDatabases.cend(); ++it)
-        add(it.key(), server.databases.value(it.key()).connections, *it, u"DATABASE"_s);
+    for (auto it = poolsByUser.cbegin(); it != poolsByUser.cend(); ++it)
+        addLimit(it.key(), server.users.value(it.key()).connectionLimit, *it, u"ROLE"_s);
+    for (auto it = poolsByDatabase.cbegin(); it != poolsByDatabase.cend(); ++it)
+        addLimit(it.key(), server.databases.value(it.key()).connectionLimit, *it, u"DATABASE"_s);
     return connectionsVerdict(
         input,
-        {server.maxConnections, server.others, connectionPools(input.profile, input.plan), shares,
-         Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
+        {server.maxConnections, server.otherConnections, connectionPools(input.profile, input.plan),
+         shares, Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
 }
 
 CheckResult driverVerdict(const ProbeInput &input, bool needsScram)
@@ -223,7 +228,7 @@ CheckResult driverVerdict(const ProbeInput &input, bool needsScram)
         return {ProbeStatus::Warned,
                 Text::tr("The user has a SCRAM password, which not every driver supports"), remedy,
                 facts};
-    if (!knowsScram(jar))
+    if (!supportsScram(jar))
         return {ProbeStatus::Failed,
                 Text::tr("%1 does not support SCRAM passwords, which the user has").arg(jar.name()),
                 remedy, facts};

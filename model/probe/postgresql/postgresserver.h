@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Describes the configuration of a PostgreSQL server, and declares the checks that the PostgreSQL
+/// connection test runs on it. The checks do not use the network.
+
 #include "export/databasesql.h"
 #include "probe/databases/databasecheck.h"
 #include "probe/databases/databaseplaces.h"
@@ -8,56 +12,71 @@
 
 namespace das {
 
-/// Where the tables of a purpose lie, as its account sees it.
+/// The schema that holds the tables of a datasource, as the datasource's user sees it.
 struct PostgresSchema {
-    QString name; ///< empty: the account has none
-    bool isThere = false;
-    bool takesTables = false; ///< from this account
-    int tables = 0;
-    int closedTables = 0; ///< of these, those that the account may not read and write
+    /// The schema name. Empty if the user has no current schema.
+    QString name;
+    bool exists = false;
+    /// True if the user has the USAGE and CREATE privileges on the schema.
+    bool canCreateTables = false;
+    int tableCount = 0;
+    /// The number of tables in the schema that the user cannot both read and write.
+    int inaccessibleTableCount = 0;
 };
 
-/// The same as its account sees it.
-struct PostgresPlace : DatabasePlace {
-    std::optional<PostgresSchema> found = {}; ///< nothing where the database did not open
-    ProbeFault fault = {};                    ///< why it did not, unless the sign-in tells that
+/// A datasource of the plan, together with what the test found in its PostgreSQL database.
+struct PostgresDatasource : DatabasePlace {
+    /// The state of the datasource's schema, or std::nullopt if the database was not opened.
+    std::optional<PostgresSchema> schemaState = {};
+    /// The reason why the database could not be opened. Empty if the test did not try to open it.
+    ProbeFault fault = {};
 };
 
 struct PostgresDatabase {
     QString owner;
     QString encoding;
-    int connections = -1; ///< that it takes; -1: no limit
+    /// The maximum number of connections to the database. -1 means no limit.
+    int connectionLimit = -1;
 };
 
-struct PostgresAccount {
-    int connections = -1;
+struct PostgresUser {
+    /// The maximum number of connections of the user. -1 means no limit.
+    int connectionLimit = -1;
     bool mayCreateDatabases = false;
 };
 
-/// What a server tells to those who signed in.
+/// The configuration and contents of a PostgreSQL server, as far as the signed-in users can see
+/// them.
 struct PostgresServer {
-    QString version; ///< as it says it
+    /// The server version for display, such as "15.4".
+    QString version;
+    /// The value of server_version_num, such as 150004.
     int versionNumber = 0;
-    bool takesChanges = true;
-    int maxConnections = 0; ///< without those that are kept for administrators
-    int others = 0;         ///< connected now, besides this test
-    QMap<QString, PostgresAccount> accounts;
-    QMap<QString, PostgresDatabase> databases; ///< those of the plan, and names that differ by case
-    QList<PostgresPlace> places;
+    bool isWritable = true;
+    /// The value of max_connections minus the connections reserved for superusers.
+    int maxConnections = 0;
+    /// The number of open connections, not counting the connection of this test.
+    int otherConnections = 0;
+    /// The users that signed in successfully, keyed by user name.
+    QMap<QString, PostgresUser> users;
+    /// The existing databases whose names match the plan if case is ignored, keyed by name.
+    QMap<QString, PostgresDatabase> databases;
+    QList<PostgresDatasource> places;
 };
 
-/// Each database of the plan is there, or the plan's account may create it.
+/// Checks that each database of the plan exists, or that the connection's user may create it.
 CheckResult databasesVerdict(const ProbeInput &input, const PostgresServer &server);
-/// Each account may make and use the tables of its purposes: from PostgreSQL 15 on not everybody
-/// may in `public` (PostgreSQL 15, release notes).
+/// Checks that each user may create and use the tables of its datasources. Since PostgreSQL 15,
+/// users may not create tables in the schema `public` by default (PostgreSQL 15, release notes).
 CheckResult rightsVerdict(const PostgresServer &server);
-/// The encodings keep the names of users.
+/// Checks that the databases that can hold user names have the encoding UTF8.
 CheckResult encodingVerdict(const PostgresServer &server);
-/// Standby servers, and versions that lack what the products use.
+/// Checks that the server is writable, and that its version supports the SQL of the product.
 CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &server);
-/// Server, accounts and databases take what the nodes' pools may open.
+/// Checks that the connection limits of the server, the users and the databases are high enough for
+/// the connection pools of all nodes.
 CheckResult connectionsVerdict(const ProbeInput &input, const PostgresServer &server);
-/// The driver of the plan knows how the accounts sign in.
+/// Checks that the JDBC driver of the plan supports SCRAM authentication if a user needs it.
 CheckResult driverVerdict(const ProbeInput &input, bool needsScram);
 
 } // namespace das

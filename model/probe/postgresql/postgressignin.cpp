@@ -11,50 +11,52 @@ namespace das {
 
 namespace {
 
-/// No first answer is anywhere near this long.
-constexpr quint32 kMaxLength = 16 * 1024;
+/// The longest first response of a server that is accepted, in bytes.
+constexpr quint32 kMaxGreetingBytes = 16 * 1024;
 constexpr quint32 kProtocol3 = 3 << 16;
-constexpr quint32 kTlsRequest = 80877103;
+constexpr quint32 kSslRequestCode = 80877103;
 
-QByteArray number(quint32 value)
+QByteArray bigEndianUInt32(quint32 value)
 {
     QByteArray bytes(sizeof value, '\0');
     qToBigEndian(value, bytes.data());
     return bytes;
 }
 
-QByteArray packet(const QByteArray &body)
+QByteArray withLengthPrefix(const QByteArray &body)
 {
-    return number(quint32(body.size()) + 4) + body;
+    return bigEndianUInt32(quint32(body.size()) + 4) + body;
 }
 
-/// Fields of a letter and a text each: M is the message, C the SQL state.
-PostgresGreeting refusalOf(const QByteArray &body)
+/// Parses an ErrorResponse. Each field starts with a letter: M for the message, C for the SQL
+/// state.
+PostgresGreeting parseErrorResponse(const QByteArray &body)
 {
     PostgresGreeting greeting;
     for (const QByteArray &field : body.split('\0')) {
         if (field.startsWith('M'))
-            greeting.refusal = QString::fromUtf8(field.mid(1));
+            greeting.refusalReason = QString::fromUtf8(field.mid(1));
         else if (field.startsWith('C'))
             greeting.sqlState = QString::fromUtf8(field.mid(1));
     }
-    if (greeting.refusal.isEmpty())
-        greeting.refusal = u"?"_s;
+    if (greeting.refusalReason.isEmpty())
+        greeting.refusalReason = u"?"_s;
     return greeting;
 }
 
-/// "No entry for this account, address and database".
-const QString kNoEntry{u"28000"_s};
+/// The SQL state with which the server reports that pg_hba.conf has no entry for the user, address
+/// and database.
+const QString kNoHbaEntryState{u"28000"_s};
 
-/// What refuses a sign-in comes without a state, and in English unless the server has another
-/// language.
-const QList<FaultWords<QLatin1StringView>> &postgresFaultWords()
+/// Returns the messages for known errors. The driver gives no SQL state for a failed sign-in, so
+/// those errors are also recognised by their English text.
+const QList<FaultWords<QLatin1StringView>> &knownPostgresErrors()
 {
-    static const QList<FaultWords<QLatin1StringView>> words{
+    static const QList<FaultWords<QLatin1StringView>> errors{
         {{"no password supplied"_L1, "empty password"_L1},
          QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
          QT_TRANSLATE_NOOP("das", "Enter the password")},
-        {{QLatin1StringView(kWeakerSignIn)},
+        {{QLatin1StringView(kAuthDowngradeMessage)},
          QT_TRANSLATE_NOOP(
              "das", "%2 now requests the password of %1 with a weaker method. It was not sent"),
          QT_TRANSLATE_NOOP("das", "Make sure that this is your server. Use one method for all "
@@ -94,43 +96,47 @@ const QList<FaultWords<QLatin1StringView>> &postgresFaultWords()
          QT_TRANSLATE_NOOP("das", "%2 closed the connection"),
          QT_TRANSLATE_NOOP("das", "Check the error log of the server. Response: %3")},
     };
-    return words;
+    return errors;
 }
 
-tl::unexpected<PostgresFault> failed(const QString &check, const ProbeFault &fault)
+tl::unexpected<PostgresFault> handshakeFailure(const QString &check, const ProbeFault &fault)
 {
     return tl::unexpected(PostgresFault{check, fault});
 }
 
-tl::unexpected<PostgresFault> notPostgres(ProbeSocket &socket, const DatabaseConnection &server,
-                                          QByteArray bytes, const ProbeRun &run)
+tl::unexpected<PostgresFault> notPostgresError(ProbeSocket &socket,
+                                               const DatabaseConnection &server, QByteArray bytes,
+                                               const ProbeRun &run)
 {
-    constexpr qsizetype kEnoughToSee = 40;
-    bytes += socket.readUntil("\n", kEnoughToSee);
-    return failed(kServer, {Text::tr("%1 is not a PostgreSQL server: %2")
-                                .arg(databaseTarget(server), protocolOf(bytes, run)),
-                            Text::tr("Check the port; PostgreSQL's is 5432 by default")});
+    constexpr qsizetype kSampleBytes = 40;
+    bytes += socket.readUntil("\n", kSampleBytes);
+    return handshakeFailure(kServer, {Text::tr("%1 is not a PostgreSQL server: %2")
+                                          .arg(databaseTarget(server), protocolOf(bytes, run)),
+                                      Text::tr("Check the port; PostgreSQL's is 5432 by default")});
 }
 
-/// Encrypts where the options allow it and the server offers it.
-tl::expected<void, PostgresFault> encrypt(ProbeSocket &socket, PostgresHandshake &handshake,
-                                          const DatabaseConnection &server, const ProbeRun &run)
+/// Starts TLS if the URL parameters allow it and the server offers it. Fails if the server does not
+/// respond as PostgreSQL does, or if TLS is required but unavailable, or if the TLS handshake
+/// fails.
+tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHandshake &handshake,
+                                               const DatabaseConnection &server,
+                                               const ProbeRun &run)
 {
     if (postgresTlsMode(server.urlOptions).use == TlsMode::Use::Never)
         return {};
     const QByteArray answer = socket.write(tlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return failed(kServer, socket.fault(server.type->title));
+        return handshakeFailure(kServer, socket.fault(server.type->title));
     if (answer != "S" && answer != "N")
-        return notPostgres(socket, server, answer, run);
+        return notPostgresError(socket, server, answer, run);
     handshake.offersTls = answer == "S";
     if (!handshake.offersTls && postgresTlsMode(server.urlOptions).use == TlsMode::Use::Always)
-        return failed(
+        return handshakeFailure(
             kTls,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
     if (handshake.offersTls && !socket.startTls())
-        return failed(
+        return handshakeFailure(
             kTls,
             {Text::tr("Cannot establish an encrypted connection to %1: %2")
                  .arg(databaseTarget(server), run.quoted(socket.fault(server.type->title).summary)),
@@ -146,21 +152,22 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
     handshake.database = database;
     ProbeSocket socket(run, server.host.trimmed(), server.port, true);
     if (!socket.connectToHost())
-        return failed(kServer, socket.fault(server.type->title));
+        return handshakeFailure(kServer, socket.fault(server.type->title));
     handshake.address = socket.address();
-    if (const auto done = encrypt(socket, handshake, server, run); !done)
-        return tl::unexpected(done.error());
-    QByteArray answer =
-        socket.write(startupPacket(user, database)) ? socket.read(kPostgresHeader) : QByteArray();
-    if (const qsizetype length = postgresLength(answer); length > 0)
+    if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
+        return tl::unexpected(tlsResult.error());
+    QByteArray answer = socket.write(startupPacket(user, database))
+                            ? socket.read(kPostgresHeaderSize)
+                            : QByteArray();
+    if (const qsizetype length = postgresBodyLength(answer); length > 0)
         answer += socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return failed(kServer, socket.fault(server.type->title));
+        return handshakeFailure(kServer, socket.fault(server.type->title));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(answer);
     if (!greeting)
-        return notPostgres(socket, server, answer, run);
+        return notPostgresError(socket, server, answer, run);
     handshake.greeting = *greeting;
-    handshake.signIns.insert(user, greeting->signIn);
+    handshake.authMethods.insert(user, greeting->authMethod);
     return handshake;
 }
 
@@ -168,39 +175,40 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
 
 QByteArray tlsRequest()
 {
-    return packet(number(kTlsRequest));
+    return withLengthPrefix(bigEndianUInt32(kSslRequestCode));
 }
 
 QByteArray startupPacket(const QString &user, const QString &database)
 {
-    const auto text = [](const QString &value) { return value.toUtf8() + '\0'; };
-    return packet(number(kProtocol3) + text(u"user"_s) + text(user) + text(u"database"_s) +
-                  text(database) + '\0');
+    const auto nulTerminated = [](const QString &value) { return value.toUtf8() + '\0'; };
+    return withLengthPrefix(bigEndianUInt32(kProtocol3) + nulTerminated(u"user"_s) +
+                            nulTerminated(user) + nulTerminated(u"database"_s) +
+                            nulTerminated(database) + '\0');
 }
 
-qsizetype postgresLength(const QByteArray &header)
+qsizetype postgresBodyLength(const QByteArray &header)
 {
-    if (header.size() < kPostgresHeader || (header.front() != 'R' && header.front() != 'E'))
+    if (header.size() < kPostgresHeaderSize || (header.front() != 'R' && header.front() != 'E'))
         return -1;
     const auto length = qFromBigEndian<quint32>(header.constData() + 1);
-    return length >= 4 && length <= kMaxLength ? qsizetype(length) - 4 : -1;
+    return length >= 4 && length <= kMaxGreetingBytes ? qsizetype(length) - 4 : -1;
 }
 
 Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &answer)
 {
-    const QByteArray body = answer.mid(kPostgresHeader);
-    if (postgresLength(answer) != body.size())
+    const QByteArray body = answer.mid(kPostgresHeaderSize);
+    if (postgresBodyLength(answer) != body.size())
         return fail(u"no first answer of a PostgreSQL server"_s);
     if (answer.front() == 'E')
-        return refusalOf(body);
+        return parseErrorResponse(body);
     if (body.size() < 4)
         return fail(u"a sign-in of no kind"_s);
     switch (const auto code = qFromBigEndian<quint32>(body.constData())) {
-    case quint32(PostgresSignIn::Free):
-    case quint32(PostgresSignIn::ClearText):
-    case quint32(PostgresSignIn::Md5):
-    case quint32(PostgresSignIn::Scram):
-        return PostgresGreeting{PostgresSignIn(code), {}, {}};
+    case quint32(PostgresAuthMethod::NoPassword):
+    case quint32(PostgresAuthMethod::ClearText):
+    case quint32(PostgresAuthMethod::Md5):
+    case quint32(PostgresAuthMethod::Scram):
+        return PostgresGreeting{PostgresAuthMethod(code), {}, {}};
     default:
         return PostgresGreeting();
     }
@@ -209,10 +217,10 @@ Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &answer)
 TlsMode postgresTlsMode(const QString &urlOptions)
 {
     const QString mode = urlOption(urlOptions, u"sslmode"_s).toLower();
-    const bool isOn = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1;
+    const bool isSslTrue = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1;
     if (mode.isEmpty())
-        return {isOn ? TlsMode::Use::Always : TlsMode::Use::IfOffered, isOn,
-                isOn && !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1)};
+        return {isSslTrue ? TlsMode::Use::Always : TlsMode::Use::IfOffered, isSslTrue,
+                isSslTrue && !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1)};
     const bool isOptional = mode == "allow"_L1 || mode == "prefer"_L1;
     return {mode == "disable"_L1 ? TlsMode::Use::Never
             : isOptional         ? TlsMode::Use::IfOffered
@@ -226,17 +234,18 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
 {
     const DatabaseCaller caller{user, databaseTarget(server)};
     PostgresHandshakeResult handshake = requestGreeting(run, server, user, u"postgres"_s);
-    const auto own = std::ranges::find(places, user, &DatabasePlace::user);
-    if (handshake && handshake->greeting.sqlState == kNoEntry && own != places.end())
-        handshake = requestGreeting(run, server, user, own->database);
+    const auto userDatasource = std::ranges::find(places, user, &DatabasePlace::user);
+    if (handshake && handshake->greeting.sqlState == kNoHbaEntryState &&
+        userDatasource != places.end())
+        handshake = requestGreeting(run, server, user, userDatasource->database);
     if (!handshake)
         return handshake;
     const PostgresGreeting &greeting = handshake->greeting;
-    if (!greeting.refusal.isEmpty())
+    if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(PostgresFault{
-            kSignIn, postgresFault(run.quoted(greeting.refusal), greeting.sqlState, caller),
+            kSignIn, postgresFault(run.quoted(greeting.refusalReason), greeting.sqlState, caller),
             *handshake});
-    if (greeting.signIn == PostgresSignIn::ClearText && handshake->tlsVersion.isEmpty())
+    if (greeting.authMethod == PostgresAuthMethod::ClearText && handshake->tlsVersion.isEmpty())
         return tl::unexpected(
             PostgresFault{kSignIn,
                           {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
@@ -247,16 +256,17 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
     return handshake;
 }
 
-ProbeFault postgresFault(const QString &said, const QString &sqlState, const DatabaseCaller &caller)
+ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
+                         const DatabaseCaller &caller)
 {
-    const auto known = std::ranges::find_if(postgresFaultWords(), [&](const auto &words) {
-        return std::ranges::any_of(words.marks, [&](QLatin1StringView mark) {
-            return sqlState.isEmpty() ? said.contains(mark) : sqlState == mark;
+    const auto knownError = std::ranges::find_if(knownPostgresErrors(), [&](const auto &error) {
+        return std::ranges::any_of(error.marks, [&](QLatin1StringView identifier) {
+            return sqlState.isEmpty() ? serverMessage.contains(identifier) : sqlState == identifier;
         });
     });
-    if (known != postgresFaultWords().cend())
-        return known->fault(said, caller);
-    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), said, caller),
+    if (knownError != knownPostgresErrors().cend())
+        return knownError->fault(serverMessage, caller);
+    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage, caller),
             Text::tr("Check the error log of the server")};
 }
 

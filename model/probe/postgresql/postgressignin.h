@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Performs the start of the PostgreSQL protocol, up to the server's authentication request. The
+/// connection test uses it to find out whether a password can be sent safely.
+
 #include "probe/databases/databasecheck.h"
 #include "probe/databases/databaseplaces.h"
 #include "support/result.h"
@@ -8,62 +12,80 @@
 
 namespace das {
 
-/// How a server wants an account to prove itself: the codes of its first answer.
-enum class PostgresSignIn : quint8 { Free = 0, ClearText = 3, Md5 = 5, Scram = 10, Other = 255 };
-
-/// The first answer of a server.
-struct PostgresGreeting {
-    PostgresSignIn signIn = PostgresSignIn::Other;
-    QString refusal;  ///< why it wants nobody; empty where it goes on
-    QString sqlState; ///< of the refusal: "28000"
+/// The authentication method that a server requests. The values are the codes of the protocol.
+enum class PostgresAuthMethod : quint8 {
+    NoPassword = 0,
+    ClearText = 3,
+    Md5 = 5,
+    Scram = 10,
+    Other = 255
 };
 
-/// What asks for encryption; the server answers with one letter.
+/// The server's response to a startup packet: an authentication request or an error.
+struct PostgresGreeting {
+    PostgresAuthMethod authMethod = PostgresAuthMethod::Other;
+    /// The server's error message if it refused the connection, otherwise empty.
+    QString refusalReason;
+    /// The SQL state of the server's error, such as "28000".
+    QString sqlState;
+};
+
+/// Returns the SSLRequest packet, to which a server responds with S (yes) or N (no).
 QByteArray tlsRequest();
-/// What begins a session of `user` in `database`.
+/// Returns the startup packet that opens a session of `user` in `database`.
 QByteArray startupPacket(const QString &user, const QString &database);
 
-inline constexpr qsizetype kPostgresHeader = 5;
-/// The length of the body that a header announces; -1 if these bytes are no header of a first
-/// answer.
-qsizetype postgresLength(const QByteArray &header);
-/// Reads header and body of the first answer; an error if it is none of a PostgreSQL server.
+inline constexpr qsizetype kPostgresHeaderSize = 5;
+/// Returns the body length in bytes from the header of an authentication request or an error.
+/// Returns -1 if `header` is not such a header.
+qsizetype postgresBodyLength(const QByteArray &header);
+/// Parses the server's response to a startup packet, including the header. Fails if it is neither a
+/// PostgreSQL authentication request nor an error response.
 Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &answer);
 
-/// A server that answered an account, before any password was sent.
+/// The result of the first contact with a PostgreSQL server, before any password was sent.
 struct PostgresHandshake {
     PostgresGreeting greeting;
-    QString address;                       ///< that the host's name stands for
-    QString database;                      ///< that was asked for
-    bool offersTls = false;                ///< as far as it was asked
-    QString tlsVersion;                    ///< empty where the connection stays open to readers
-    QMap<QString, PostgresSignIn> signIns; ///< of each account that asked
+    /// The IP address that the server's host name resolved to.
+    QString address;
+    /// The database that was named in the startup packet.
+    QString database;
+    /// True if the server accepted the request for TLS. False if TLS was not requested.
+    bool offersTls = false;
+    /// The TLS version, such as "TLSv1.3". Empty if the connection is not encrypted.
+    QString tlsVersion;
+    /// The authentication method that the server requested, keyed by user name.
+    QMap<QString, PostgresAuthMethod> authMethods;
 };
 
-/// What the server seems to say where it asks for a password in a weaker way than at first.
-inline constexpr const char *kWeakerSignIn = "weaker sign-in than at first";
+/// The error message that the relay sends to its client when it blocks an authentication downgrade.
+inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at first";
 
-/// Why nobody signs in, and what was seen before.
+/// A failed PostgreSQL handshake, with the information that was collected before the failure.
 struct PostgresFault {
-    QString check; ///< to which it belongs: "server", "tls" or "sign-in"
+    /// The ID of the check that failed: "server", "tls" or "sign-in".
+    QString check;
     ProbeFault fault;
     PostgresHandshake handshake = {};
 };
 
 using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresFault>;
 
-/// What the URL options ask of the driver: sslmode, and ssl of older ones.
+/// Returns the TLS mode that the URL parameters sslmode and (for older drivers) ssl select.
 TlsMode postgresTlsMode(const QString &urlOptions);
 
-/// Asks the plan's server how `user` signs in to "postgres", which is usually there; where the
-/// account may not, to its own database of `places`. A fault where no password may be sent: nobody
-/// is wanted, or it would be readable on its way.
+/// Finds out how the server authenticates `user`, without sending a password.
+///
+/// The request names the database "postgres", or the user's database from `datasources` if
+/// pg_hba.conf does not allow that one. Fails if the server cannot be reached, refuses the user,
+/// lacks required TLS, or requests a clear-text password over an unencrypted connection.
 PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
                                              const QList<DatabasePlace> &places,
                                              const QString &user);
 
-/// The words for a refusal, by its SQL state or, where the driver does not tell that, by its text.
-ProbeFault postgresFault(const QString &said, const QString &sqlState,
+/// Returns the user-facing description of a server error. The error is recognised by `sqlState`, or
+/// by `serverMessage` if the SQL state is empty.
+ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
                          const DatabaseCaller &caller);
 
 } // namespace das
