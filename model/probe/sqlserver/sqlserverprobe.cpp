@@ -6,92 +6,99 @@
 
 #include <QSettings>
 
-// Made from the manuals, and tried with servers that fail: none of Microsoft's was at hand.
+// This connection test follows the SQL Server manuals. It was only tested against servers that
+// simulate failures, not against a real SQL Server.
 namespace das {
 
 namespace {
 
-/// That of Microsoft, or FreeTDS; empty where none is installed.
+/// Returns the name of the installed ODBC driver (Microsoft's, or else FreeTDS), or an empty string
+/// if neither is installed.
 QString odbcDriver()
 {
     const QStringList names = QSettings(u"/etc/odbcinst.ini"_s, QSettings::IniFormat).childGroups();
-    for (const QLatin1StringView mark : {"for SQL Server"_L1, "FreeTDS"_L1}) {
+    for (const QLatin1StringView namePart : {"for SQL Server"_L1, "FreeTDS"_L1}) {
         for (const QString &name : names) {
-            if (name.contains(mark))
+            if (name.contains(namePart))
                 return name;
         }
     }
     return {};
 }
 
-/// Always encrypted: the sign-in shows the password otherwise.
-QString connectionText(const QString &driver, const QString &address, int port,
-                       const DatabasePlace &place)
+/// Returns an ODBC connection string. It always requires TLS, which protects the password.
+QString odbcConnectionString(const QString &driver, const QString &address, int port,
+                             const DatabasePlace &place)
 {
-    // In braces a value may hold all but their end, which is doubled.
+    // An ODBC value in braces may contain any character, but a closing brace must be doubled.
     const auto braced = [](const QString &value) {
         return u'{' + QString(value).replace(u'}', u"}}"_s) + u'}';
     };
-    const QString form = driver == "FreeTDS"_L1
-                             ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
-                             : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
-    return u"DRIVER="_s + braced(driver) + u';' + form.arg(address, QString::number(port)) +
-           u"DATABASE="_s + braced(place.database) + u";UID="_s + braced(place.user) + u";PWD="_s +
+    const QString serverTemplate = driver == "FreeTDS"_L1
+                                       ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
+                                       : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
+    return u"DRIVER="_s + braced(driver) + u';' +
+           serverTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
+           braced(place.database) + u";UID="_s + braced(place.user) + u";PWD="_s +
            braced(place.password);
 }
 
-/// Asks the same in each of these places.
-Result<SqlReply> ask(const ProbeRun &run, const QString &address, int port,
-                     const QList<DatabasePlace> &places, const QString &question)
+/// Runs `query` once in each datasource. Fails if the das-sql helper program fails.
+Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, int port,
+                                  const QList<DatabasePlace> &places, const QString &query)
 {
     SqlRequest request{u"QODBC"_s, address, port, {}, {}};
     for (const DatabasePlace &place : places)
         request.sessions.append(
-            {connectionText(odbcDriver(), address, port, place), {}, {}, {question}});
+            {odbcConnectionString(odbcDriver(), address, port, place), {}, {}, {query}});
     return askBySql(run, request);
 }
 
-/// Why a session came to nothing.
-ProbeFault faultOf(const ProbeRun &run, const DatabaseCaller &caller, const SqlAnswer &answer)
+/// Returns the user-facing description of an ODBC session that failed or timed out.
+ProbeFault odbcSessionFault(const ProbeRun &run, const DatabaseCaller &caller,
+                            const SqlAnswer &answer)
 {
-    const QString said = run.quoted(answer.error);
-    if (said.isEmpty())
+    const QString serverMessage = run.quoted(answer.error);
+    if (serverMessage.isEmpty())
         return slowServerFault(caller.target, run);
-    if (answer.code.contains("18456"_L1) || said.contains("Login failed"_L1))
+    if (answer.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
         return {faultText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
-                    said, caller),
+                    serverMessage, caller),
                 Text::tr("Check both, and whether the server allows SQL Server authentication")};
-    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), said, caller),
+    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage, caller),
             Text::tr("Check the error log of the server")};
 }
 
-/// What keeps an account from its tables; an empty summary where nothing does.
-ProbeFault faultOf(const ProbeRun &run, const QString &target, const DatabasePlace &place,
-                   const SqlAnswer &answer)
+/// Returns the reason why the user of a datasource cannot create tables. The summary is empty if
+/// the user can.
+ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
+                                const DatabasePlace &place, const SqlAnswer &answer)
 {
     if (answer.results.isEmpty())
-        return faultOf(run, {place.user, target}, answer);
+        return odbcSessionFault(run, {place.user, target}, answer);
     if (answer.results.first().value(0).value(0) == "1"_L1)
         return {};
     return {Text::tr("%1 cannot create tables in %2").arg(place.user, place.database),
             Text::tr("Add this user to db_owner there")};
 }
 
-/// The names of those that are missing.
-QStringList reportPlaces(ProbeRun &run, const ProbeInput &input, const QString &address,
-                         const QStringList &names)
+/// Reports the database check and the privilege check. Returns the names of the missing databases.
+QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
+                                         const QString &address, const QStringList &existingNames)
 {
     FoundDatabases found;
-    found.names = names;
+    found.names = existingNames;
     found.remedy = Text::tr("Ask an administrator to run the SQL of das-setup databases");
     QList<DatabasePlace> places = databasePlaces(input);
-    places.removeIf(
-        [&names](const DatabasePlace &place) { return !names.contains(place.database); });
+    places.removeIf([&existingNames](const DatabasePlace &place) {
+        return !existingNames.contains(place.database);
+    });
     const int port = input.plan.connection().port;
-    const auto reply = ask(run, address, port, places,
-                           u"SELECT HAS_PERMS_BY_NAME(DB_NAME(), 'DATABASE', 'CREATE TABLE'), "
-                           "(SELECT COUNT(*) FROM sys.tables)"_s);
+    const auto reply =
+        queryDatasources(run, address, port, places,
+                         u"SELECT HAS_PERMS_BY_NAME(DB_NAME(), 'DATABASE', 'CREATE TABLE'), "
+                         "(SELECT COUNT(*) FROM sys.tables)"_s);
     ProbeFault fault{reply ? QString() : reply.error().text(), {}};
     for (qsizetype i = 0; reply && i < places.size(); ++i) {
         const SqlAnswer &answer = reply->answers[i];
@@ -99,7 +106,8 @@ QStringList reportPlaces(ProbeRun &run, const ProbeInput &input, const QString &
             found.tableCounts.insert(places[i].database,
                                      answer.results.first().value(0).value(1).toInt());
         if (fault.summary.isEmpty())
-            fault = faultOf(run, databaseTarget(input.plan.connection()), places[i], answer);
+            fault = findCreateTableFault(run, databaseTarget(input.plan.connection()), places[i],
+                                         answer);
     }
     const CheckResult databases = databasesVerdict(input, found);
     report(run, u"databases"_s, databases);
@@ -111,14 +119,15 @@ QStringList reportPlaces(ProbeRun &run, const ProbeInput &input, const QString &
     return databases.facts[u"missing"_s].toVariant().toStringList();
 }
 
-/// The databases that are missing, as far as that was to be seen; nothing where the sign-in failed.
-std::optional<QStringList> testByOdbc(ProbeRun &run, const ProbeInput &input,
-                                      const QString &address)
+/// Signs in with ODBC and reports the checks. Returns the names of the missing databases (none if
+/// ODBC is unavailable), or std::nullopt if the sign-in failed.
+std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
+                                        const QString &address)
 {
     const DatabaseConnection &server = input.plan.connection();
-    const auto reply =
-        ask(run, address, server.port, {{{}, u"master"_s, {}, {}, server.user, passwordOf(input)}},
-            u"SELECT name FROM sys.databases"_s);
+    const auto reply = queryDatasources(run, address, server.port,
+                                        {{{}, u"master"_s, {}, {}, server.user, passwordOf(input)}},
+                                        u"SELECT name FROM sys.databases"_s);
     if (!reply || !reply->hasDriver || odbcDriver().isEmpty()) {
         run.report(kSignIn, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
                    reply ? Text::tr("Install the packages %1, and test again")
@@ -128,15 +137,16 @@ std::optional<QStringList> testByOdbc(ProbeRun &run, const ProbeInput &input,
     }
     const SqlAnswer &answer = reply->answers.first();
     if (answer.results.isEmpty()) {
-        const ProbeFault fault = faultOf(run, {server.user, databaseTarget(server)}, answer);
+        const ProbeFault fault =
+            odbcSessionFault(run, {server.user, databaseTarget(server)}, answer);
         run.report(kSignIn, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }
     run.report(kSignIn, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
-    QStringList names;
+    QStringList existingNames;
     for (const QStringList &row : answer.results.first())
-        names.append(row.value(0));
-    return reportPlaces(run, input, address, names);
+        existingNames.append(row.value(0));
+    return reportDatabasesAndPrivileges(run, input, address, existingNames);
 }
 
 void testSqlServer(ProbeRun &run, const ProbeInput &input)
@@ -144,7 +154,7 @@ void testSqlServer(ProbeRun &run, const ProbeInput &input)
     const std::optional<QString> address = reachServer(run, input.plan.connection());
     if (!address)
         return;
-    const std::optional<QStringList> missing = testByOdbc(run, input, *address);
+    const std::optional<QStringList> missing = testWithOdbc(run, input, *address);
     if (!missing)
         return run.skipRest(Text::tr("Requires the sign-in"));
     if (const auto driver = jdbcVerdict(run, input, *missing))
