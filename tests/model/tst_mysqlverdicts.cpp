@@ -97,7 +97,7 @@ private slots:
         QFETCH(const QString, words);
         const ProbeInput input = inputOf(product);
         const CheckResult verdict =
-            encodingVerdict(input, serverOf(input, u"8.0.36"_s, variables, characterSet));
+            checkCharacterSets(input, serverOf(input, u"8.0.36"_s, variables, characterSet));
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
         QVERIFY(verdict.status == kPassed || !verdict.hint.isEmpty());
@@ -123,7 +123,7 @@ private slots:
         input.plan.connection().urlOptions = options;
         MySqlServer server = serverOf(input, u"5.7.42"_s, kMySql57);
         server.schemas[u"userdb"_s].characterSet = characterSet;
-        const CheckResult verdict = encodingVerdict(input, server);
+        const CheckResult verdict = checkCharacterSets(input, server);
         QCOMPARE(verdict.status, kPassed);
         QVERIFY2(hint.isEmpty() ? verdict.hint.isEmpty() : verdict.hint.contains(hint),
                  qPrintable(verdict.hint));
@@ -134,7 +134,7 @@ private slots:
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         MySqlServer server = serverOf(input, u"8.0.36"_s, kMySql8);
         server.tables[u"regdb"_s] = {u"REG_PATH"_s};
-        const CheckResult verdict = settingsVerdict(input, server);
+        const CheckResult verdict = checkServerSettings(input, server);
         QVERIFY2(verdict.summary.contains(u"regdb contains only some of its tables"_s),
                  qPrintable(verdict.summary));
         QVERIFY2(verdict.hint.contains(u"Drop regdb"_s), qPrintable(verdict.hint));
@@ -153,7 +153,7 @@ private slots:
         const ProbeInput input = inputOf(u"wso2das-3.0.0"_s, EventStoreKind::Database);
         MySqlServer server = serverOf(input, u"5.7.42"_s, kMySql57);
         server.schemas[u"events"_s].characterSet = characterSet;
-        const CheckResult verdict = encodingVerdict(input, server);
+        const CheckResult verdict = checkCharacterSets(input, server);
         QTEST(verdict.status, "status");
         QCOMPARE(verdict.summary.contains(u"events is utf8mb4"_s), verdict.status == kFailed);
         QCOMPARE(verdict.summary.contains(u"1071"_s), verdict.status == kFailed);
@@ -208,7 +208,8 @@ private slots:
         QFETCH(const QString, words);
         QFETCH(const QString, hint);
         const ProbeInput input = inputOf(product);
-        const CheckResult verdict = settingsVerdict(input, serverOf(input, u"8.0.36"_s, variables));
+        const CheckResult verdict =
+            checkServerSettings(input, serverOf(input, u"8.0.36"_s, variables));
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
         QVERIFY2(verdict.hint.contains(hint), qPrintable(verdict.hint));
@@ -218,7 +219,7 @@ private slots:
     {
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         const QJsonValue tables =
-            settingsVerdict(input, serverOf(input, u"8.0.36"_s, kMySql8)).facts[u"tables"_s];
+            checkServerSettings(input, serverOf(input, u"8.0.36"_s, kMySql8)).facts[u"tables"_s];
         QCOMPARE(tables[u"regdb"_s].toString(), u"dbscripts/mysql5.7.sql"_s);
         QCOMPARE(tables[u"metrics"_s].toString(), u"dbscripts/metrics/mysql.sql"_s);
         QCOMPARE(tables[u"analytics_processed_data_store"_s].toString(), u"server"_s);
@@ -239,7 +240,7 @@ private slots:
         QFETCH(const qint64, ahead);
         QFETCH(const QString, words);
         server.clockAheadSeconds = ahead;
-        const CheckResult verdict = settingsVerdict(input, server);
+        const CheckResult verdict = checkServerSettings(input, server);
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
     }
 
@@ -273,7 +274,7 @@ private slots:
         MySqlServer server =
             serverOf(input, u"8.0.36"_s, {{u"max_connections"_s, QString::number(allowed)}});
         server.status.insert(u"threads_connected"_s, u"12"_s);
-        const CheckResult verdict = connectionsVerdict(input, server);
+        const CheckResult verdict = checkConnectionLimits(input, server);
         QTEST(verdict.status, "status");
         QTEST(verdict.facts[u"needed"_s].toInt(), "needed");
         QTEST(verdict.facts[u"advised"_s].toInt(), "advised");
@@ -354,7 +355,7 @@ private slots:
         server.isEncrypted = usesTls(mysql, said);
         server.authPlugin = server.version.isMySqlAtLeast(8, 0) ? u"caching_sha2_password"_s
                                                                 : u"mysql_native_password"_s;
-        const CheckResult verdict = driverVerdict(input, server);
+        const CheckResult verdict = checkJdbcDriver(input, server);
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
         QCOMPARE(verdict.hint.isEmpty(), verdict.status == kPassed);
@@ -398,7 +399,7 @@ private slots:
         input.plan.connection().driverJar = jar;
         input.plan.connection().urlOptions = options;
         const CheckResult verdict =
-            driverVerdict(input, serverOf(input, u"5.5.5-10.11.6-MariaDB"_s, {}));
+            checkJdbcDriver(input, serverOf(input, u"5.5.5-10.11.6-MariaDB"_s, {}));
         QCOMPARE(verdict.status, words.isEmpty() ? kPassed : kFailed);
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
     }
@@ -408,7 +409,7 @@ private slots:
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         MySqlServer server = serverOf(input, u"8.0.36"_s, kMySql8);
         server.schemas.insert(u"UserDB"_s, server.schemas.take(u"userdb"_s));
-        const CheckResult verdict = databasesVerdict(input, server);
+        const CheckResult verdict = checkDatabasesExist(input, server);
         QCOMPARE(verdict.status, kFailed);
         QVERIFY2(verdict.hint.startsWith(u"The server has UserDB"_s), qPrintable(verdict.hint));
         QVERIFY2(verdict.hint.contains(u"ON `userdb`.* TO 'das'@'%'"_s), qPrintable(verdict.hint));

@@ -326,7 +326,7 @@ private slots:
         PostgresServer server;
         server.versionNumber = version;
         const ProbeInput old{m_plan, profileById(product), m_secrets};
-        QTEST(settingsVerdict(old, server).status, "status");
+        QTEST(checkServerSettings(old, server).status, "status");
     }
 
     void a_schema_of_its_own_is_looked_into()

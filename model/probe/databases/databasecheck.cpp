@@ -13,36 +13,39 @@ namespace das {
 
 namespace {
 
-/// Says so, and how many tables they have; `tableCounts`: by database.
-QString allAreThere(qsizetype databases, const QJsonObject &tableCounts)
+/// Returns the summary for a server that has all databases, including their numbers of tables.
+/// `tableCounts` is keyed by database name.
+QString allDatabasesExistText(qsizetype databaseCount, const QJsonObject &tableCounts)
 {
-    QStringList filled;
+    QStringList nonEmptyDatabases;
     for (auto it = tableCounts.begin(); it != tableCounts.end(); ++it) {
         if (const int tables = it.value().toInt(); tables > 0)
-            filled.append(it.key() + u' ' + localNumber(tables));
+            nonEmptyDatabases.append(it.key() + u' ' + localizedNumber(tables));
     }
-    QString text = Text::tr("All %1 databases of the plan exist").arg(localNumber(databases));
-    if (!filled.isEmpty())
-        text += u"; "_s + Text::tr("tables: %1").arg(listed(filled));
-    else if (tableCounts.size() == databases)
+    QString text =
+        Text::tr("All %1 databases of the plan exist").arg(localizedNumber(databaseCount));
+    if (!nonEmptyDatabases.isEmpty())
+        text += u"; "_s + Text::tr("tables: %1").arg(abbreviatedList(nonEmptyDatabases));
+    else if (tableCounts.size() == databaseCount)
         text += u"; "_s + Text::tr("all empty");
     return text;
 }
 
 } // namespace
 
-QString faultText(const char *words, const QString &said, const DatabaseCaller &caller)
+QString formatFaultText(const char *messageTemplate, const QString &serverMessage,
+                        const SignInContext &signInContext)
 {
-    QString text = Text::tr(words);
-    // In one pass: a user may be named %3.
-    for (qsizetype at = 0; (at = text.indexOf(u'%', at)) >= 0;) {
-        const QChar which = at + 1 < text.size() ? text.at(at + 1) : QChar();
-        const QString value = which == u'1'   ? caller.user
-                              : which == u'2' ? caller.target
-                              : which == u'3' ? said
-                                              : text.mid(at, 2);
-        text.replace(at, 2, value);
-        at += value.size();
+    QString text = Text::tr(messageTemplate);
+    // The placeholders are replaced in a single pass, because a value may itself contain "%3".
+    for (qsizetype position = 0; (position = text.indexOf(u'%', position)) >= 0;) {
+        const QChar placeholder = position + 1 < text.size() ? text.at(position + 1) : QChar();
+        const QString value = placeholder == u'1'   ? signInContext.user
+                              : placeholder == u'2' ? signInContext.target
+                              : placeholder == u'3' ? serverMessage
+                                                    : text.mid(position, 2);
+        text.replace(position, 2, value);
+        position += value.size();
     }
     return text;
 }
@@ -54,7 +57,7 @@ ProbeFault slowServerFault(const QString &target, const ProbeRun &run)
         Text::tr("Check the load of the server, or allow more time for the test")};
 }
 
-tl::unexpected<Error> failAs(const ProbeFault &fault)
+tl::unexpected<Error> failWithFault(const ProbeFault &fault)
 {
     return fail(fault.hint.isEmpty() ? fault.summary : fault.summary + u". "_s + fault.hint);
 }
@@ -64,122 +67,130 @@ QString databaseTarget(const DatabaseConnection &server)
     return hostPort(server.host.trimmed(), server.port);
 }
 
-void report(ProbeRun &run, const QString &check, const CheckResult &verdict)
+void reportResult(ProbeRun &run, const QString &check, const CheckResult &result)
 {
-    QJsonObject facts = verdict.facts;
+    QJsonObject facts = result.facts;
     for (QJsonValueRef value : facts) {
         if (value.isString())
             value = run.quoted(value.toString());
     }
-    run.report(check, verdict.status, verdict.summary, verdict.hint, facts);
+    run.report(check, result.status, result.summary, result.hint, facts);
 }
 
 void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
                      const QString &remedy, const QJsonObject &facts)
 {
     if (tlsMode.checksCertificate)
-        run.report(kTls, ProbeStatus::Warned,
+        run.report(kTlsCheck, ProbeStatus::Warned,
                    Text::tr("Encrypted with %1; the driver also checks the certificate, which this "
                             "test does not")
                        .arg(version),
                    remedy, facts);
     else
-        run.report(kTls, ProbeStatus::Passed,
+        run.report(kTlsCheck, ProbeStatus::Passed,
                    Text::tr("Encrypted with %1; the certificate is not checked").arg(version), {},
                    facts);
 }
 
-QString localNumber(qsizetype value)
+QString localizedNumber(qsizetype value)
 {
     return QLocale().toString(value);
 }
 
-QString listed(const QStringList &names)
+QString abbreviatedList(const QStringList &names)
 {
     return firstNames(names, 5);
 }
 
-CheckResult databasesVerdict(const ProbeInput &input, const FoundDatabases &found)
+CheckResult checkDatabasesExist(const ProbeInput &input, const FoundDatabases &found)
 {
     QStringList present;
     QStringList missing;
-    QString otherCase;
+    QString caseHint;
     for (const PlannedDatabase &planned : plannedDatabases(input.plan)) {
         (found.names.contains(planned.name) ? present : missing).append(planned.name);
-        const qsizetype at = found.names.indexOf(QRegularExpression(
+        const qsizetype matchIndex = found.names.indexOf(QRegularExpression(
             QRegularExpression::anchoredPattern(QRegularExpression::escape(planned.name)),
             QRegularExpression::CaseInsensitiveOption));
-        if (at >= 0 && missing.contains(planned.name))
-            otherCase =
-                Text::tr("The server has %1. Names are case-sensitive. ").arg(found.names[at]);
+        if (matchIndex >= 0 && missing.contains(planned.name))
+            caseHint = Text::tr("The server has %1. Names are case-sensitive. ")
+                           .arg(found.names[matchIndex]);
     }
-    QStringList locked = missing;
-    locked.removeIf(
+    QStringList notCreatable = missing;
+    notCreatable.removeIf(
         [&found](const QString &name) { return found.mayCreate && found.mayCreate(name); });
     const QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(present)},
                             {u"missing"_s, QJsonArray::fromStringList(missing)},
-                            {u"notCreatable"_s, QJsonArray::fromStringList(locked)},
+                            {u"notCreatable"_s, QJsonArray::fromStringList(notCreatable)},
                             {u"tableCounts"_s, found.tableCounts}};
-    const QString all = localNumber(present.size() + missing.size());
+    const QString totalCount = localizedNumber(present.size() + missing.size());
     if (missing.isEmpty())
-        return {ProbeStatus::Passed, allAreThere(present.size(), found.tableCounts), {}, facts};
-    if (!locked.isEmpty() && !found.account.isEmpty())
+        return {ProbeStatus::Passed,
+                allDatabasesExistText(present.size(), found.tableCounts),
+                {},
+                facts};
+    if (!notCreatable.isEmpty() && !found.account.isEmpty())
         return {ProbeStatus::Failed,
-                (found.hidesOthers
+                (found.hidesInaccessibleDatabases
                      ? Text::tr("%1 of %2 databases are missing, or not visible to %3, who cannot "
                                 "create them: %4")
                      : Text::tr("%1 of %2 databases are missing, and %3 cannot create them: %4"))
-                    .arg(localNumber(locked.size()), all, found.account, listed(locked)),
-                otherCase + found.remedy, facts};
-    return {locked.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
+                    .arg(localizedNumber(notCreatable.size()), totalCount, found.account,
+                         abbreviatedList(notCreatable)),
+                caseHint + found.remedy, facts};
+    return {notCreatable.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
             Text::tr("%1 of %2 databases are missing: %3")
-                .arg(localNumber(missing.size()), all, listed(missing)),
-            otherCase + (locked.isEmpty()
-                             ? Text::tr("%1 can create them: das-setup databases PLAN --create")
-                                   .arg(found.account)
-                             : found.remedy),
+                .arg(localizedNumber(missing.size()), totalCount, abbreviatedList(missing)),
+            caseHint + (notCreatable.isEmpty()
+                            ? Text::tr("%1 can create them: das-setup databases PLAN --create")
+                                  .arg(found.account)
+                            : found.remedy),
             facts};
 }
 
-CheckResult connectionsVerdict(const ProbeInput &input, const ConnectionLimits &limits)
+CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)
 {
     const qsizetype nodes = input.plan.nodes.size();
-    const qsizetype need = nodes * limits.pools * kConnectionsPerPool;
-    const auto rounded = [](qsizetype number) {
+    const qsizetype neededCount = nodes * limits.pools * kConnectionsPerPool;
+    const auto nextHundred = [](qsizetype number) {
         constexpr qsizetype kStep = 100;
         return number / kStep * kStep + kStep;
     };
-    QJsonObject facts{{u"maxConnections"_s, limits.allowed},
-                      {u"needed"_s, need},
+    QJsonObject facts{{u"maxConnections"_s, limits.maxConnections},
+                      {u"needed"_s, neededCount},
                       {u"nodes"_s, nodes},
                       {u"poolsPerNode"_s, limits.pools},
                       {u"maxActive"_s, kConnectionsPerPool},
-                      {u"others"_s, limits.others}};
-    const auto pooled = [nodes](int pools) {
+                      {u"others"_s, limits.otherConnections}};
+    const auto poolExplanation = [nodes](int pools) {
         return Text::tr("%1 nodes with %2 pools of %3 each. ")
-            .arg(localNumber(nodes), localNumber(pools), localNumber(kConnectionsPerPool));
+            .arg(localizedNumber(nodes), localizedNumber(pools),
+                 localizedNumber(kConnectionsPerPool));
     };
-    if (limits.allowed < need + limits.others) {
-        const qsizetype advised = rounded(need + limits.others);
-        facts.insert(u"advised"_s, advised);
-        return {
-            ProbeStatus::Warned,
-            Text::tr(
-                "The server allows %1 connections. This cluster may open %2, and others use %3")
-                .arg(localNumber(limits.allowed), localNumber(need), localNumber(limits.others)),
-            pooled(limits.pools) + limits.remedy.arg(advised), facts};
+    if (limits.maxConnections < neededCount + limits.otherConnections) {
+        const qsizetype recommendedLimit = nextHundred(neededCount + limits.otherConnections);
+        facts.insert(u"advised"_s, recommendedLimit);
+        return {ProbeStatus::Warned,
+                Text::tr(
+                    "The server allows %1 connections. This cluster may open %2, and others use %3")
+                    .arg(localizedNumber(limits.maxConnections), localizedNumber(neededCount),
+                         localizedNumber(limits.otherConnections)),
+                poolExplanation(limits.pools) + limits.remedy.arg(recommendedLimit), facts};
     }
-    for (const ConnectionShare &share : limits.shares) {
-        const qsizetype opened = nodes * share.pools * kConnectionsPerPool;
-        if (share.limit > 0 && share.limit < opened)
+    for (const SpecificConnectionLimit &specificLimit : limits.specificLimits) {
+        const qsizetype neededForLimit = nodes * specificLimit.pools * kConnectionsPerPool;
+        if (specificLimit.limit > 0 && specificLimit.limit < neededForLimit)
             return {ProbeStatus::Warned,
                     Text::tr("%1 can use %2 connections, but this cluster may open %3")
-                        .arg(share.name, localNumber(share.limit), localNumber(opened)),
-                    pooled(share.pools) + share.remedy(rounded(opened)), facts};
+                        .arg(specificLimit.name, localizedNumber(specificLimit.limit),
+                             localizedNumber(neededForLimit)),
+                    poolExplanation(specificLimit.pools) +
+                        specificLimit.remedy(nextHundred(neededForLimit)),
+                    facts};
     }
     return {ProbeStatus::Passed,
             Text::tr("The server allows %1 connections. This cluster may open %2")
-                .arg(localNumber(limits.allowed), localNumber(need)),
+                .arg(localizedNumber(limits.maxConnections), localizedNumber(neededCount)),
             {},
             facts};
 }

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Declares the checks, error messages and report helpers that the connection tests for MySQL,
+/// PostgreSQL, SQL Server and Oracle share.
+
 #include "probe/probe.h"
 #include "probe/probesocket.h"
 #include "support/result.h"
@@ -8,94 +12,119 @@
 
 namespace das {
 
-/// Checks of every kind of database server.
-inline const QString kServer = QStringLiteral("server");
-inline const QString kTls = QStringLiteral("tls");
-inline const QString kSignIn = QStringLiteral("sign-in");
+/// The IDs of the checks that the different types of database server have in common.
+inline const QString kServerCheck = QStringLiteral("server");
+inline const QString kTlsCheck = QStringLiteral("tls");
+inline const QString kSignInCheck = QStringLiteral("sign-in");
 
-/// Who signed in where, for the words of a failure.
-struct DatabaseCaller {
+/// The user and the server of a sign-in attempt, for use in error messages.
+struct SignInContext {
     QString user;
-    QString target;          ///< "10.100.7.53:3306"
-    bool hasPassword = true; ///< one was given
+    /// The server as host:port, such as "10.100.7.53:3306".
+    QString target;
+    /// False if the sign-in was attempted with an empty password.
+    bool hasPassword = true;
 };
 
-/// Translates `words`, with %1 for the user, %2 for the server and %3 for what it said.
-QString faultText(const char *words, const QString &said, const DatabaseCaller &caller);
-/// A row of a table of a server's errors, with words for faultText().
-template <typename Mark>
-struct FaultWords {
-    QList<Mark> marks; ///< codes or SQL states, and parts of messages
+/// Translates `messageTemplate` and replaces %1 with the user, %2 with the server and %3 with the
+/// server's message.
+QString formatFaultText(const char *messageTemplate, const QString &serverMessage,
+                        const SignInContext &signInContext);
+/// A known database error, with the templates of its summary and hint for formatFaultText().
+template <typename Identifier>
+struct KnownDatabaseError {
+    /// The error codes, SQL states or message fragments by which the error is recognised.
+    QList<Identifier> identifiers;
     const char *summary;
     const char *hint;
 
-    ProbeFault fault(const QString &said, const DatabaseCaller &caller) const
+    ProbeFault fault(const QString &serverMessage, const SignInContext &signInContext) const
     {
-        return {faultText(summary, said, caller), faultText(hint, said, caller)};
+        return {formatFaultText(summary, serverMessage, signInContext),
+                formatFaultText(hint, serverMessage, signInContext)};
     }
 };
 
-/// The budget of the run was not enough for the server at `target`.
+/// Returns the error for a server (host:port) that did not finish within the time budget of `run`.
 ProbeFault slowServerFault(const QString &target, const ProbeRun &run);
-/// A fault for people who asked for no report.
-tl::unexpected<Error> failAs(const ProbeFault &fault);
+/// Converts a ProbeFault to an Error, for functions that return a Result instead of reporting
+/// checks.
+tl::unexpected<Error> failWithFault(const ProbeFault &fault);
 
-/// What the URL options ask the driver to do.
+/// The use of TLS that the URL parameters request from the JDBC driver.
 struct TlsMode {
     enum class Use : quint8 {
         Never,
-        IfOffered, ///< also where nothing is said
+        IfOffered, ///< The default if no URL parameter concerns TLS.
         Always,
     };
     Use use = Use::IfOffered;
-    bool isSaid = false;            ///< there is an option about it
-    bool checksCertificate = false; ///< against Java's truststore
+    /// True if a URL parameter sets the use of TLS.
+    bool isExplicit = false;
+    /// True if the driver verifies the server's certificate against Java's truststore.
+    bool checksCertificate = false;
 };
 
-/// "10.100.7.53:3306"
+/// Returns the server as host:port, such as "10.100.7.53:3306".
 QString databaseTarget(const DatabaseConnection &server);
 
-/// The facts are the server's own words.
-void report(ProbeRun &run, const QString &check, const CheckResult &verdict);
+/// Reports the result of a check. Masks passwords in its string facts, which come from the server.
+void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
-/// Reports a connection that is encrypted; `remedy`: what makes a driver that checks the
-/// certificate accept it.
+/// Reports the encryption check for a connection that uses TLS. Warns with `remedy` as the hint if
+/// the JDBC driver will verify the certificate, because this test does not.
 void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
                      const QString &remedy, const QJsonObject &facts);
 
-QString localNumber(qsizetype value);
-/// "a, b, c and 4 more"
-QString listed(const QStringList &names);
+/// Formats a number in the user's locale.
+QString localizedNumber(qsizetype value);
+/// Joins up to five names with commas and adds how many more there are, as in "... and 4 more".
+QString abbreviatedList(const QStringList &names);
 
-/// What is there of the plan's databases.
+/// The databases that a connection test found on a server.
 struct FoundDatabases {
-    QStringList names;       ///< on the server; those that differ by case count for a hint
-    QJsonObject tableCounts; ///< by name
-    QString account;         ///< that would create the missing ones; empty: that is left to people
-    std::function<bool(const QString &database)> mayCreate = {}; ///< empty: it may create none
-    QString remedy = {};                                         ///< where it may not
-    bool hidesOthers = false; ///< from accounts without any right on them
+    /// The names of the existing databases. A name that differs from the plan only in case causes a
+    /// hint.
+    QStringList names;
+    /// The number of tables, keyed by database name.
+    QJsonObject tableCounts;
+    /// The user that would create missing databases. Empty if an administrator must create them.
+    QString account;
+    /// Returns whether the user may create a database. If unset, the user may create none.
+    std::function<bool(const QString &database)> mayCreate = {};
+    /// The hint to show if the user may not create a missing database.
+    QString remedy = {};
+    /// True if the server hides the databases on which the user has no privileges.
+    bool hidesInaccessibleDatabases = false;
 };
-/// Each database of the plan is there, or the account may create it.
-CheckResult databasesVerdict(const ProbeInput &input, const FoundDatabases &found);
+/// Checks that each database of the plan exists. Warns if the user may create all missing
+/// databases, and fails otherwise.
+CheckResult checkDatabasesExist(const ProbeInput &input, const FoundDatabases &found);
 
-/// A limit on connections that counts for some pools of each node: of an account, or a database.
-struct ConnectionShare {
+/// The connection limit of one database user or one database.
+struct SpecificConnectionLimit {
     QString name;
-    qsizetype limit = 0; ///< 0: none
+    /// The maximum number of connections. 0 means no limit.
+    qsizetype limit = 0;
+    /// The number of connection pools per node that count towards the limit.
     int pools = 0;
-    std::function<QString(qsizetype)> remedy; ///< how to set it to a number
+    /// Returns the hint that explains how to raise the limit to the given number.
+    std::function<QString(qsizetype)> remedy;
 };
-/// How many connections a server takes.
+/// The connection limits of a database server, and the demand on them.
 struct ConnectionLimits {
-    qsizetype allowed = 0;
-    qsizetype others = 0; ///< that somebody else holds now
-    int pools = 0;        ///< of each node
-    QList<ConnectionShare> shares = {};
-    QString remedy; ///< where max_connections is set, with %1 for the number
+    qsizetype maxConnections = 0;
+    /// The number of connections that other clients currently hold.
+    qsizetype otherConnections = 0;
+    /// The number of connection pools per node.
+    int pools = 0;
+    QList<SpecificConnectionLimit> specificLimits = {};
+    /// The hint that explains how to set max_connections, with %1 for the new value.
+    QString remedy;
 };
 
-/// The server is ready for what the nodes' pools may open (facts: databases, connections).
-CheckResult connectionsVerdict(const ProbeInput &input, const ConnectionLimits &limits);
+/// Warns if the connection pools of all nodes may open more connections than a limit allows
+/// (facts: databases, connections).
+CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits);
 
 } // namespace das

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Declares the operations that each type of database server implements: the connection test,
+/// creating databases and creating tables. databaseProbe() and preparation.h call them.
+
 #include "probe/databases/databasecheck.h"
 #include "probe/databases/databaseplaces.h"
 
@@ -7,29 +11,36 @@
 
 namespace das {
 
-/// The statements that make the tables of one database; `isStrict`: for StrictModeWorkaround.
+/// Returns the SQL statements that create the tables of one database. `isStrict` selects the script
+/// for MySQL servers that reject zero dates (see StrictModeWorkaround).
 using TableStatements = std::function<Result<QStringList>(bool isStrict)>;
 
-/// What can be done on a server of one kind, on which all of the input's plan lies.
+/// The operations for one type of database server. Each operation expects an input that contains a
+/// single server, as inputsByServer() returns it.
 struct DatabaseClient {
-    QStringList checks = {}; ///< those of databaseChecks() that the test makes; none: all
+    /// The IDs of the checks that the connection test performs. Empty means all database checks.
+    QStringList checks = {};
+    /// Runs the connection test and reports its checks to `run`.
     void (*test)(ProbeRun &run, const ProbeInput &input) = nullptr;
-    /// Creates the missing databases, and adds their names to `created` one by one; nullptr where
-    /// that is left to people.
-    Result<> (*create)(ProbeRun &run, const ProbeInput &input, QStringList &created) = nullptr;
-    /// Makes the tables where the database has none, all or none of them; true where it did. The
-    /// same nullptr.
-    Result<bool> (*fill)(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
-                         const TableStatements &statements) = nullptr;
+    /// Creates the missing databases and appends each name to `created`, so that the list is also
+    /// correct after a failure. Null if an administrator must create the databases.
+    Result<> (*createDatabases)(ProbeRun &run, const ProbeInput &input,
+                                QStringList &created) = nullptr;
+    /// Creates the tables of a datasource if its database has none, and returns whether it did. If
+    /// a statement fails, the call fails and removes the new tables. Null if an administrator must
+    /// create the tables.
+    Result<bool> (*createTables)(ProbeRun &run, const ProbeInput &input,
+                                 const PlannedDatasource &datasource,
+                                 const TableStatements &statements) = nullptr;
 };
 
 DatabaseClient mySqlClient();
 DatabaseClient postgresClient();
 DatabaseClient sqlServerClient();
-DatabaseClient clientOf(const DatabaseType &type);
+DatabaseClient databaseClientFor(const DatabaseType &type);
 
-/// Reports whether the server takes connections, and gives its address; without one all other
-/// checks are reported as skipped.
-std::optional<QString> reachServer(ProbeRun &run, const DatabaseConnection &server);
+/// Reports whether the server accepts TCP connections, and returns its IP address. If it does not,
+/// skips the remaining checks and returns std::nullopt.
+std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnection &server);
 
 } // namespace das

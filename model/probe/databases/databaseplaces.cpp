@@ -5,77 +5,77 @@
 
 namespace das {
 
-QList<ProbeInput> inputsByServer(const ProbeInput &input, HostsAsked asked)
+QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selection)
 {
     QList<ProbeInput> inputs;
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
         if (!unsupportedScheme(plan, plan.connection()).isEmpty())
             continue;
-        ProbeInput part = input;
-        part.plan = plan;
-        part.secrets = secrets;
+        ProbeInput serverInput = input;
+        serverInput.plan = plan;
+        serverInput.secrets = secrets;
         const QList<DatabaseHost> hosts = hostsOf(plan.connection());
-        for (const DatabaseHost &host : asked == HostsAsked::All ? hosts : hosts.first(1)) {
-            part.plan.connection().host = host.name;
-            part.plan.connection().port = host.port;
-            inputs.append(part);
+        for (const DatabaseHost &host : selection == HostSelection::All ? hosts : hosts.first(1)) {
+            serverInput.plan.connection().host = host.name;
+            serverInput.plan.connection().port = host.port;
+            inputs.append(serverInput);
         }
     }
     return inputs;
 }
 
-const ProductProfile &profileOf(const ProbeInput &input)
+const ProductProfile &profileOrEmpty(const ProbeInput &input)
 {
-    static const ProductProfile nobodys;
-    return input.profile == nullptr ? nobodys : *input.profile;
+    static const ProductProfile emptyProfile;
+    return input.profile == nullptr ? emptyProfile : *input.profile;
 }
 
-QString passwordOf(const ProbeInput &input)
+QString connectionPassword(const ProbeInput &input)
 {
     return input.secrets.value(kDatabasePasswordName);
 }
 
-QStringList passwordsOf(const ProbeInput &input)
+QStringList allPasswords(const ProbeInput &input)
 {
     return input.secrets.values();
 }
 
-QList<DatabasePlace> databasePlaces(const ProbeInput &input)
+QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
 {
     const ClusterPlan &plan = input.plan;
-    const QString usualSchema = urlOption(plan.connection().urlOptions, u"currentSchema"_s);
-    QList<DatabasePlace> places;
-    const auto add = [&](DatabasePlace place) {
-        if (place.database.isEmpty())
+    const QString defaultSchema = urlOption(plan.connection().urlOptions, u"currentSchema"_s);
+    QList<PlannedDatasource> datasources;
+    const auto addDatasource = [&](PlannedDatasource datasource) {
+        if (datasource.database.isEmpty())
             return;
-        if (place.schema.isEmpty())
-            place.schema = usualSchema;
-        // The connection's where the account has none of its own.
-        place.password =
-            input.secrets.value(databasePasswordName(place.purpose), passwordOf(input));
-        places.append(place);
+        if (datasource.schema.isEmpty())
+            datasource.schema = defaultSchema;
+        // A datasource without a password of its own uses the password of the connection.
+        datasource.password = input.secrets.value(databasePasswordName(datasource.purpose),
+                                                  connectionPassword(input));
+        datasources.append(datasource);
     };
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
         if (shared.counts(plan))
-            add({shared.key,
-                 nameOf(plan, database),
-                 jdbcUrl(plan, database),
-                 database.schema,
-                 userOf(plan, database),
-                 {},
-                 shared.tables});
+            addDatasource({shared.key,
+                           nameOf(plan, database),
+                           jdbcUrl(plan, database),
+                           database.schema,
+                           userOf(plan, database),
+                           {},
+                           shared.tables});
     }
     const Database &local = plan.databases.local;
     for (const NodePlan &node : local.isEmbedded ? QList<NodePlan>() : plan.nodes)
-        add({u"local"_s,
-             node.database,
-             jdbcUrl(plan, node),
-             ownDatabase(plan, node).schema,
-             userOf(plan, node),
-             {},
-             TableSource::ServerScript});
-    return places;
+        addDatasource({u"local"_s,
+                       node.database,
+                       jdbcUrl(plan, node),
+                       ownDatabase(plan, node).schema,
+                       userOf(plan, node),
+                       {},
+                       TableSource::ServerScript});
+    return datasources;
 }
 
 } // namespace das

@@ -5,29 +5,34 @@
 
 namespace das {
 
-/// Of a server that has several for fail-over.
-enum class HostsAsked : quint8 { All, First };
+/// Selects which hosts to use of a database server that has several hosts for failover.
+enum class HostSelection : quint8 { All, First };
 
-/// What is asked of each server, as if the plan had no other.
-QList<ProbeInput> inputsByServer(const ProbeInput &input, HostsAsked asked);
+/// Splits `input` into one input per database host, whose plan contains only that server. Omits
+/// servers of unsupported types.
+QList<ProbeInput> inputsByServer(const ProbeInput &input, HostSelection selection);
 
-/// Of a product that nobody knows, an empty one.
-const ProductProfile &profileOf(const ProbeInput &input);
-/// The password of the account of such an input.
-QString passwordOf(const ProbeInput &input);
-/// All passwords, to be masked in messages.
-QStringList passwordsOf(const ProbeInput &input);
+/// Returns the product profile of `input`, or an empty profile if the product is unknown.
+const ProductProfile &profileOrEmpty(const ProbeInput &input);
+/// Returns the password of the connection's user, for an input from inputsByServer().
+QString connectionPassword(const ProbeInput &input);
+/// Returns all passwords of `input`, so that they can be masked in messages.
+QStringList allPasswords(const ProbeInput &input);
 
-/// What the plan opens for one purpose on such a server.
-struct DatabasePlace {
-    QString purpose; ///< key in the plan: "users"; "local" for each node's own
+/// A datasource of the plan, with the database and the credentials that it uses.
+struct PlannedDatasource {
+    /// The plan key of the datasource, such as "users", or "local" for a node's local registry.
+    QString purpose;
     QString database;
-    QString url;    ///< of the datasource
-    QString schema; ///< empty: the first that the account finds
+    /// The JDBC URL of the datasource.
+    QString url;
+    /// The schema for the tables. Empty means the user's default schema.
+    QString schema;
     QString user;
     QString password;
     TableSource tables = TableSource::ServerScript;
 };
-QList<DatabasePlace> databasePlaces(const ProbeInput &input);
+/// Returns the datasources that use the server of an input from inputsByServer().
+QList<PlannedDatasource> plannedDatasources(const ProbeInput &input);
 
 } // namespace das

@@ -10,69 +10,70 @@ namespace das {
 
 namespace {
 
-const QString kDriver{u"driver"_s};
+const QString kDriverCheck{u"driver"_s};
 
-/// In the order of their reports.
+/// Returns all checks of a database connection test, in the order in which they are reported.
 QList<ProbeCheck> databaseChecks()
 {
-    return {{kServer, Text::tr("Server")},         {kTls, Text::tr("Encryption")},
-            {kSignIn, Text::tr("Sign-in")},        {u"databases"_s, Text::tr("Databases")},
+    return {{kServerCheck, Text::tr("Server")},    {kTlsCheck, Text::tr("Encryption")},
+            {kSignInCheck, Text::tr("Sign-in")},   {u"databases"_s, Text::tr("Databases")},
             {u"rights"_s, Text::tr("Privileges")}, {u"encoding"_s, Text::tr("Character sets")},
             {u"settings"_s, Text::tr("Settings")}, {u"connections"_s, Text::tr("Connections")},
-            {kDriver, Text::tr("Driver")}};
+            {kDriverCheck, Text::tr("Driver")}};
 }
 
-/// Debian has no client for it.
+/// Tests an Oracle server with JDBC only, because Debian has no Oracle client library.
 void testOracle(ProbeRun &run, const ProbeInput &input)
 {
-    if (!reachServer(run, input.plan.connection()))
+    if (!checkServerReachable(run, input.plan.connection()))
         return;
     if (const auto driver = jdbcVerdict(run, input))
-        return report(run, kDriver, *driver);
-    run.report(kDriver, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+        return reportResult(run, kDriverCheck, *driver);
+    run.report(kDriverCheck, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
                Text::tr("Install Java on this computer, and choose the JDBC driver in the plan"));
 }
 
 QList<ProbeTask> databaseTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    for (const ProbeInput &part : inputsByServer(input, HostsAsked::All)) {
-        const DatabaseConnection &server = part.plan.connection();
+    for (const ProbeInput &serverInput : inputsByServer(input, HostSelection::All)) {
+        const DatabaseConnection &server = serverInput.plan.connection();
         if (server.host.isEmpty() || !isPort(server.port))
             continue;
-        const DatabaseClient client = clientOf(*server.type);
+        const DatabaseClient client = databaseClientFor(*server.type);
         QList<ProbeCheck> checks = databaseChecks();
         checks.removeIf([&client](const ProbeCheck &check) {
             return !client.checks.isEmpty() && !client.checks.contains(check.id);
         });
         tasks.append({kDatabaseProbe, databaseTarget(server), connectionKey(server, "host"_L1),
-                      checks, hostsOfPlan(input.plan), passwordsOf(part),
-                      [part, client](ProbeRun &run) { client.test(run, part); }});
+                      checks, hostsOfPlan(input.plan), allPasswords(serverInput),
+                      [serverInput, client](ProbeRun &run) { client.test(run, serverInput); }});
     }
     return tasks;
 }
 
 } // namespace
 
-DatabaseClient clientOf(const DatabaseType &type)
+DatabaseClient databaseClientFor(const DatabaseType &type)
 {
     if (isMySql(type))
         return mySqlClient();
     if (type.name == "postgresql"_L1)
         return postgresClient();
-    return type.name == "sqlserver"_L1 ? sqlServerClient()
-                                       : DatabaseClient{{kServer, kDriver}, testOracle, nullptr};
+    return type.name == "sqlserver"_L1
+               ? sqlServerClient()
+               : DatabaseClient{{kServerCheck, kDriverCheck}, testOracle, nullptr};
 }
 
-std::optional<QString> reachServer(ProbeRun &run, const DatabaseConnection &server)
+std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnection &server)
 {
     ProbeSocket socket(run, server.host.trimmed(), server.port);
     if (socket.connectToHost()) {
-        run.report(kServer, ProbeStatus::Passed,
+        run.report(kServerCheck, ProbeStatus::Passed,
                    Text::tr("%1 accepts connections").arg(databaseTarget(server)));
         return socket.address();
     }
-    run.giveUp(kServer, socket.fault(server.type->title), Text::tr("Requires the server"));
+    run.giveUp(kServerCheck, socket.fault(server.type->title), Text::tr("Requires the server"));
     return std::nullopt;
 }
 

@@ -8,33 +8,35 @@ namespace das {
 
 namespace {
 
-/// One that reports nothing.
-ProbeRun quietRun(const ProbeInput &input, std::chrono::milliseconds budget,
-                  const CancelCheck &isCancelled)
+/// Returns a ProbeRun that provides a time budget and cancellation, but discards all reports.
+ProbeRun runWithoutReports(const ProbeInput &input, std::chrono::milliseconds budget,
+                           const CancelCheck &isCancelled)
 {
     ProbeTask task;
     task.hosts = hostsOfPlan(input.plan);
-    task.secrets = passwordsOf(input);
+    task.secrets = allPasswords(input);
     return {task, budget, {}, isCancelled};
 }
 
-/// Creates those of one server.
-Result<> createOnServer(const ProbeInput &input, std::chrono::milliseconds budget,
-                        const CancelCheck &isCancelled, QStringList &created)
+/// Creates the missing databases on the single server of `input`.
+Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseconds budget,
+                                 const CancelCheck &isCancelled, QStringList &created)
 {
     const DatabaseConnection &server = input.plan.connection();
     if (server.host.isEmpty())
         return fail(Text::tr("The plan has no %1 server").arg(server.type->title));
-    ProbeRun run = quietRun(input, budget, isCancelled);
-    return clientOf(*server.type).create(run, input, created);
+    ProbeRun run = runWithoutReports(input, budget, isCancelled);
+    return databaseClientFor(*server.type).createDatabases(run, input, created);
 }
 
-/// For some sixty statements on a server whose disk has other work to do.
+/// The time budget for creating the tables of one database: about sixty statements on a busy
+/// server.
 constexpr std::chrono::milliseconds kScriptBudget = std::chrono::minutes(2);
 
-/// What makes the tables of all purposes that share a database, each script once.
-Result<QStringList> statementsFor(const ProbeInput &input, const TableScripts &scripts,
-                                  const QList<TableSource> &sources, bool isStrict)
+/// Returns the statements of the table scripts for `sources`. Fails if a script is missing or
+/// invalid.
+Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts &scripts,
+                                    const QList<TableSource> &sources, bool isStrict)
 {
     QStringList statements;
     for (const TableSource source : sources) {
@@ -44,37 +46,41 @@ Result<QStringList> statementsFor(const ProbeInput &input, const TableScripts &s
             return fail(Text::tr("The product pack does not contain %1, which creates the tables. "
                                  "Choose the original pack, as downloaded")
                             .arg(script));
-        const Result<QStringList> part = statementsOf(*input.profile, script, scripts[script]);
-        if (!part)
-            return tl::unexpected(part.error());
-        statements += *part;
+        const Result<QStringList> scriptStatements =
+            statementsOf(*input.profile, script, scripts[script]);
+        if (!scriptStatements)
+            return tl::unexpected(scriptStatements.error());
+        statements += *scriptStatements;
     }
     return statements;
 }
 
-Result<> fillOnServer(const ProbeInput &input, const TableScripts &scripts,
-                      const CancelCheck &isCancelled, QStringList &filled)
+Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scripts,
+                              const CancelCheck &isCancelled, QStringList &initializedDatabases)
 {
-    QList<DatabasePlace> places; // the first of each database that scripts fill
+    // Holds the first datasource of each database whose tables come from a script.
+    QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableSource>> sources;
-    for (const DatabasePlace &place : databasePlaces(input)) {
-        if (!tableMaker(place.tables).isEmpty())
+    for (const PlannedDatasource &datasource : plannedDatasources(input)) {
+        if (!tableMaker(datasource.tables).isEmpty())
             continue;
-        if (!sources.contains(place.database))
-            places.append(place);
-        if (!sources[place.database].contains(place.tables))
-            sources[place.database].append(place.tables);
+        if (!sources.contains(datasource.database))
+            datasources.append(datasource);
+        if (!sources[datasource.database].contains(datasource.tables))
+            sources[datasource.database].append(datasource.tables);
     }
-    const DatabaseClient client = clientOf(*input.plan.connection().type);
-    for (const DatabasePlace &place : std::as_const(places)) {
-        ProbeRun run = quietRun(input, kScriptBudget, isCancelled);
-        const Result<bool> isFilled = client.fill(run, input, place, [&](bool isStrict) {
-            return statementsFor(input, scripts, sources.value(place.database), isStrict);
-        });
-        if (!isFilled)
-            return fail(place.database + u": "_s + isFilled.error().text());
-        if (*isFilled)
-            filled.append(place.database);
+    const DatabaseClient client = databaseClientFor(*input.plan.connection().type);
+    for (const PlannedDatasource &datasource : std::as_const(datasources)) {
+        ProbeRun run = runWithoutReports(input, kScriptBudget, isCancelled);
+        const Result<bool> didCreateTables =
+            client.createTables(run, input, datasource, [&](bool isStrict) {
+                return tableStatements(input, scripts, sources.value(datasource.database),
+                                       isStrict);
+            });
+        if (!didCreateTables)
+            return fail(datasource.database + u": "_s + didCreateTables.error().text());
+        if (*didCreateTables)
+            initializedDatabases.append(datasource.database);
     }
     return {};
 }
@@ -91,12 +97,12 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            const CancelCheck &isCancelled)
 {
     QStringList created;
-    for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {
+    for (const ProbeInput &server : inputsByServer(input, HostSelection::First)) {
         if (!canCreateDatabases(*server.plan.connection().type))
             continue;
-        const Result<> done = createOnServer(server, budget, isCancelled, created);
-        if (!done) {
-            Error error = done.error();
+        const Result<> result = createDatabasesOnServer(server, budget, isCancelled, created);
+        if (!result) {
+            Error error = result.error();
             if (!created.isEmpty())
                 error.message +=
                     u". "_s + Text::tr("Created before that: %1").arg(created.join(u", "_s));
@@ -109,15 +115,16 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
 Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,
                                         const CancelCheck &isCancelled)
 {
-    QStringList filled;
-    for (const ProbeInput &server : inputsByServer(input, HostsAsked::First)) {
-        if (clientOf(*server.plan.connection().type).fill == nullptr)
+    QStringList initializedDatabases;
+    for (const ProbeInput &server : inputsByServer(input, HostSelection::First)) {
+        if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)
             continue;
-        const Result<> done = fillOnServer(server, scripts, isCancelled, filled);
-        if (!done)
-            return tl::unexpected(done.error());
+        const Result<> result =
+            createTablesOnServer(server, scripts, isCancelled, initializedDatabases);
+        if (!result)
+            return tl::unexpected(result.error());
     }
-    return filled;
+    return initializedDatabases;
 }
 
 } // namespace das

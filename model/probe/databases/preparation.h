@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Creates the databases and tables of a plan on MySQL, MariaDB and PostgreSQL servers.
+/// prepareDatabases() calls these functions.
+
 #include "probe/proberunner.h"
 #include "support/longwork.h"
 #include "support/result.h"
@@ -23,10 +27,11 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds budget = kProbeBudget,
                                            const CancelCheck &isCancelled = {});
 
-/// Runs the pack's own scripts in the databases of the plan that have no tables, and leaves the
-/// others alone, and the same servers as above. Returns the names of those that got theirs. The
-/// databases have to be there; where a script fails, none of its tables stays. Ends soon after
-/// `isCancelled` says true.
+/// Runs the table scripts of the product pack in each planned database that has no tables, and
+/// returns the names of those databases.
+///
+/// Skips server types whose tables an administrator must create. Fails if a database or script is
+/// missing, a statement fails or the call is cancelled. The tables of a failed script are removed.
 Result<QStringList> createMissingTables(const ProbeInput &input, const TableScripts &scripts,
                                         const CancelCheck &isCancelled = {});
 

@@ -24,24 +24,25 @@ QString javaProgram()
 }
 
 /// One of each account and database; of the nodes' own the first stands for all.
-QList<DatabasePlace> sourcesOf(const ProbeInput &input, const QStringList &missing)
+QList<PlannedDatasource> sourcesOf(const ProbeInput &input, const QStringList &missing)
 {
-    QList<DatabasePlace> sources;
-    for (const DatabasePlace &place : databasePlaces(input)) {
-        const bool isKnown = std::ranges::any_of(sources, [&place](const DatabasePlace &source) {
-            return source.purpose == place.purpose ||
-                   (source.url == place.url && source.user == place.user);
-        });
-        if (!isKnown && !missing.contains(place.database))
-            sources.append(place);
+    QList<PlannedDatasource> sources;
+    for (const PlannedDatasource &datasource : plannedDatasources(input)) {
+        const bool isKnown =
+            std::ranges::any_of(sources, [&datasource](const PlannedDatasource &source) {
+                return source.purpose == datasource.purpose ||
+                       (source.url == datasource.url && source.user == datasource.user);
+            });
+        if (!isKnown && !missing.contains(datasource.database))
+            sources.append(datasource);
     }
     return sources;
 }
 
-QByteArray inputFor(const DatabaseConnection &server, const QList<DatabasePlace> &sources)
+QByteArray inputFor(const DatabaseConnection &server, const QList<PlannedDatasource> &sources)
 {
     QStringList values{server.driverClass, server.type->validationQuery};
-    for (const DatabasePlace &source : sources)
+    for (const PlannedDatasource &source : sources)
         values += {source.url, source.user, source.password};
     QByteArray input;
     for (const QString &value : values + QStringList(QString()))
@@ -49,7 +50,7 @@ QByteArray inputFor(const DatabaseConnection &server, const QList<DatabasePlace>
     return input;
 }
 
-CheckResult failure(const ProbeRun &run, const QString &jar, const DatabasePlace &source,
+CheckResult failure(const ProbeRun &run, const QString &jar, const PlannedDatasource &source,
                     const QStringList &answer)
 {
     if (answer.value(1) == "UnsupportedClassVersionError"_L1)
@@ -78,7 +79,7 @@ std::optional<CheckResult> jdbcVerdict(const ProbeRun &run, const ProbeInput &in
     const QString java = javaProgram();
     const QFileInfo ours(helperPath(u"DasSetupJdbc.class"_s));
     const QFileInfo jar(server.driverJar);
-    const QList<DatabasePlace> sources = sourcesOf(reachable, missing);
+    const QList<PlannedDatasource> sources = sourcesOf(reachable, missing);
     if (java.isEmpty() || !ours.isFile() || !jar.isFile() || sources.isEmpty())
         return std::nullopt;
     QList<QStringList> answers;

@@ -44,46 +44,48 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
 {
     const auto handshake = readMySqlGreeting(run, input.plan.connection());
     if (!handshake)
-        return failAs(handshake.error());
+        return failWithFault(handshake.error());
     if (!handshake->greeting.offersTls &&
         mySqlTlsMode(input.plan.connection().urlOptions).use == TlsMode::Use::Always)
         return fail(
             Text::tr("The URL parameters require encryption, which the server does not support"));
     MySqlSession session(run);
     if (!session.open(mySqlCredentials(input, *handshake)))
-        return failAs(sessionFault(session, input, run));
+        return failWithFault(sessionFault(session, input, run));
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return failAs(sessionFault(session, input, run));
+        return failWithFault(sessionFault(session, input, run));
     for (const PlannedDatabase &database : plannedDatabases(input.plan)) {
         if (!server->findSchemaName(database.name).isEmpty())
             continue;
         const QString name = quotedIdentifier(*input.plan.connection().type, database.name);
         const QString characterSet =
-            characterSetOf(profileOf(input), database.tables, server->supportsLongKeys());
+            characterSetOf(profileOrEmpty(input), database.tables, server->supportsLongKeys());
         if (session.query(u"CREATE DATABASE %1 CHARACTER SET %2"_s.arg(name, characterSet)))
             created.append(database.name);
         else if (session.errorCode() != kDatabaseExistsError)
-            return failAs(sessionFault(session, input, run));
+            return failWithFault(sessionFault(session, input, run));
     }
     return {};
 }
 
-Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
+Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
+                               const PlannedDatasource &datasource,
                                const TableStatements &statements)
 {
     ProbeInput datasourceInput = input;
-    datasourceInput.plan.connection().user = place.user;
-    datasourceInput.secrets.insert(kDatabasePasswordName, place.password);
+    datasourceInput.plan.connection().user = datasource.user;
+    datasourceInput.secrets.insert(kDatabasePasswordName, datasource.password);
     const auto handshake = readMySqlGreeting(run, datasourceInput.plan.connection());
     if (!handshake)
-        return failAs(handshake.error());
+        return failWithFault(handshake.error());
     MySqlSession session(run);
-    const QString name = quotedIdentifier(*datasourceInput.plan.connection().type, place.database);
+    const QString name =
+        quotedIdentifier(*datasourceInput.plan.connection().type, datasource.database);
     if (!session.open(mySqlCredentials(datasourceInput, *handshake)) ||
         !session.query(u"USE "_s + name))
-        return failAs(sessionFault(session, datasourceInput, run));
+        return failWithFault(sessionFault(session, datasourceInput, run));
     // The lock keeps two DAS Setup processes from creating and dropping each other's tables.
     if (firstCell(session.query(
             u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s)) != "1"_L1)
@@ -91,7 +93,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input, const Dat
     const QString tableCount = firstCell(session.query(
         u"SELECT COUNT(*) FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()"_s));
     if (tableCount.isEmpty())
-        return failAs(sessionFault(session, datasourceInput, run));
+        return failWithFault(sessionFault(session, datasourceInput, run));
     if (tableCount != "0"_L1)
         return false;
     // The older table script uses zero dates as defaults (facts: databases, mysql scripts).
@@ -109,7 +111,7 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input, const Dat
     for (const QString &statement : *script) {
         if (session.query(statement))
             continue;
-        Error error = failAs(sessionFault(session, datasourceInput, run)).value();
+        Error error = failWithFault(sessionFault(session, datasourceInput, run)).value();
         if (!dropCreatedTables(session, *script))
             error.message +=
                 u". "_s +

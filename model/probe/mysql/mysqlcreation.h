@@ -12,7 +12,8 @@ Result<> createMySqlDatabases(ProbeRun &run, const ProbeInput &input, QStringLis
 
 /// Implements DatabaseClient::createTables for MySQL and MariaDB. Also fails if another process is
 /// still creating the tables after 30 seconds.
-Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input, const DatabasePlace &place,
+Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
+                               const PlannedDatasource &datasource,
                                const TableStatements &statements);
 
 } // namespace das

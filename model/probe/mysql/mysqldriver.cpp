@@ -132,7 +132,7 @@ CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer 
 
 } // namespace
 
-CheckResult driverVerdict(const ProbeInput &input, const MySqlServer &server)
+CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server)
 {
     const JarSurvey jar = surveyJar(input.plan.connection().driverJar);
     CheckResult verdict = checkDriverCompatibility(input, server, jar);

@@ -11,7 +11,7 @@ namespace {
 
 void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlGreeting &greeting)
 {
-    run.report(kServer, ProbeStatus::Passed,
+    run.report(kServerCheck, ProbeStatus::Passed,
                Text::tr("%1 responds: %2").arg(databaseTarget(mysql), greeting.version.text()), {},
                {{u"product"_s, greeting.version.isMariaDb ? u"MariaDB"_s : u"MySQL"_s},
                 {u"version"_s, run.quoted(greeting.versionText)},
@@ -27,18 +27,18 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
     const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
     if (tlsMode.use == TlsMode::Use::Always) {
         run.giveUp(
-            kTls,
+            kTlsCheck,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              hint},
             Text::tr("Requires the encryption"), facts);
         return false;
     }
-    if (tlsMode.isSaid && tlsMode.use == TlsMode::Use::IfOffered)
-        run.report(kTls, ProbeStatus::Warned,
+    if (tlsMode.isExplicit && tlsMode.use == TlsMode::Use::IfOffered)
+        run.report(kTlsCheck, ProbeStatus::Warned,
                    Text::tr("The connection is not encrypted: the server does not support it"),
                    hint, facts);
     else
-        run.report(kTls, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
+        run.report(kTlsCheck, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
                    facts);
     return true;
 }
@@ -53,7 +53,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                       const MySqlSession &session)
 {
     if (driverUsesTls && isClientLibraryError(session.errorCode()))
-        return run.report(kTls, ProbeStatus::Skipped,
+        return run.report(kTlsCheck, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
     // The client library no longer has the TLS version after the server has denied access.
     const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
@@ -63,7 +63,7 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
                             {u"cipher"_s, session.tlsCipher()}};
     if (!driverUsesTls)
         run.report(
-            kTls, ProbeStatus::Passed,
+            kTlsCheck, ProbeStatus::Passed,
             tlsMode.use == TlsMode::Use::Never
                 ? Text::tr("The URL parameters turn off encryption, which the server supports")
                 : Text::tr(
@@ -99,7 +99,7 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
                 ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
                            "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
                 : Text::tr("Remove useSSL=false from the JDBC URL")};
-    run.giveUp(kSignIn, fault, Text::tr("Requires the sign-in"),
+    run.giveUp(kSignInCheck, fault, Text::tr("Requires the sign-in"),
                {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
@@ -113,8 +113,8 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         return false;
     const bool isOpen = session.open(mySqlCredentials(input, handshake));
     if (!isOpen && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.giveUp(kTls, sessionFault(session, input, run), Text::tr("Requires the encryption"),
-                   {{u"offered"_s, true}});
+        run.giveUp(kTlsCheck, sessionFault(session, input, run),
+                   Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
     if (handshake.greeting.offersTls)
@@ -126,23 +126,23 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
 
 void reportServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
-    const CheckResult databases = databasesVerdict(input, server);
-    report(run, u"databases"_s, databases);
+    const CheckResult databases = checkDatabasesExist(input, server);
+    reportResult(run, u"databases"_s, databases);
     if (databases.status == ProbeStatus::Failed)
         run.report(u"rights"_s, ProbeStatus::Skipped, Text::tr("Requires the databases"));
     else
-        report(run, u"rights"_s, rightsVerdict(input, server));
-    report(run, u"encoding"_s, encodingVerdict(input, server));
-    report(run, u"settings"_s, settingsVerdict(input, server));
-    report(run, u"connections"_s, connectionsVerdict(input, server));
-    report(run, u"driver"_s, driverVerdict(input, server));
+        reportResult(run, u"rights"_s, checkPrivileges(input, server));
+    reportResult(run, u"encoding"_s, checkCharacterSets(input, server));
+    reportResult(run, u"settings"_s, checkServerSettings(input, server));
+    reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
+    reportResult(run, u"driver"_s, checkJdbcDriver(input, server));
 }
 
 void testMySql(ProbeRun &run, const ProbeInput &input)
 {
     const auto handshake = readMySqlGreeting(run, input.plan.connection());
     if (!handshake)
-        return run.giveUp(kServer, handshake.error(), Text::tr("Requires the server"));
+        return run.giveUp(kServerCheck, handshake.error(), Text::tr("Requires the server"));
     reportGreeting(run, input.plan.connection(), handshake->greeting);
     MySqlSession session(run);
     if (!signIn(run, input, *handshake, session))
@@ -150,11 +150,11 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.giveUp(kSignIn, sessionFault(session, input, run),
+        return run.giveUp(kSignInCheck, sessionFault(session, input, run),
                           Text::tr("Requires the sign-in"),
                           {{u"errorCode"_s, int(session.errorCode())}});
-    run.report(kSignIn, ProbeStatus::Passed, Text::tr("Signed in as %1").arg(server->account), {},
-               {{u"account"_s, server->account}});
+    run.report(kSignInCheck, ProbeStatus::Passed, Text::tr("Signed in as %1").arg(server->account),
+               {}, {{u"account"_s, server->account}});
     reportServerChecks(run, input, *server);
 }
 

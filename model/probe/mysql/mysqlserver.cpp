@@ -93,12 +93,12 @@ bool MySqlServer::supportsLongKeys() const
            (!variables.contains(u"innodb_large_prefix"_s) || isOn(u"innodb_large_prefix"_s));
 }
 
-CheckResult databasesVerdict(const ProbeInput &input, const MySqlServer &server)
+CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &server)
 {
     const QList<PlannedDatabase> planned = plannedDatabases(input.plan);
     FoundDatabases found{server.schemas.keys(), {}, server.account};
     found.mayCreate = [&server](const QString &name) { return mayCreate(server, name); };
-    found.hidesOthers = true;
+    found.hidesInaccessibleDatabases = true;
     for (const PlannedDatabase &database : planned) {
         if (const QString schema = server.findSchemaName(database.name); !schema.isEmpty()) {
             found.names.append(database.name);
@@ -110,13 +110,13 @@ CheckResult databasesVerdict(const ProbeInput &input, const MySqlServer &server)
                                     quotedAccount(server.account));
         }
     }
-    const CheckResult verdict = databasesVerdict(input, found);
+    const CheckResult verdict = checkDatabasesExist(input, found);
     const QString collidingNames = server.ignoresCase() ? findCaseCollision(planned) : QString();
     return collidingNames.isEmpty() ? verdict
                                     : caseCollisionResult(server, collidingNames, verdict.facts);
 }
 
-CheckResult rightsVerdict(const ProbeInput &input, const MySqlServer &server)
+CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
 {
     QStringList databases;
     QStringList allMissing;
@@ -139,28 +139,28 @@ CheckResult rightsVerdict(const ProbeInput &input, const MySqlServer &server)
                 facts};
     return {ProbeStatus::Failed,
             Text::tr("%1 needs the privileges %2 on %3")
-                .arg(server.account, allMissing.join(u", "_s), listed(databases)),
+                .arg(server.account, allMissing.join(u", "_s), abbreviatedList(databases)),
             Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")
                 .arg(grantTarget(databases.first(), server.grantMatching()),
                      quotedAccount(server.account)),
             facts};
 }
 
-CheckResult connectionsVerdict(const ProbeInput &input, const MySqlServer &server)
+CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &server)
 {
     // Threads_connected includes the connection of this test.
     const qsizetype otherConnections =
         std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
     const int pools = connectionPools(input.profile, input.plan);
-    const ConnectionShare userLimit{
+    const SpecificConnectionLimit userLimit{
         server.account, server.maxUserConnections, pools, [](qsizetype limit) {
             return Text::tr("Increase MAX_USER_CONNECTIONS of the user to %1").arg(limit);
         }};
-    return connectionsVerdict(input, {server.number(u"max_connections"_s),
-                                      otherConnections,
-                                      pools,
-                                      {userLimit},
-                                      Text::tr("Set max_connections to %1 in my.cnf")});
+    return checkConnectionLimits(input, {server.number(u"max_connections"_s),
+                                         otherConnections,
+                                         pools,
+                                         {userLimit},
+                                         Text::tr("Set max_connections to %1 in my.cnf")});
 }
 
 } // namespace das

@@ -60,19 +60,19 @@ struct MySqlServer {
 };
 
 /// Checks that each database of the plan exists, or that the user may create it.
-CheckResult databasesVerdict(const ProbeInput &input, const MySqlServer &server);
+CheckResult checkDatabasesExist(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the user has the privileges to create and use the tables.
-CheckResult rightsVerdict(const ProbeInput &input, const MySqlServer &server);
+CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the character sets of the databases work with the table scripts and the size limits
 /// of index keys (facts: databases, character sets).
-CheckResult encodingVerdict(const ProbeInput &input, const MySqlServer &server);
+CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server);
 /// Checks read-only mode, sql_mode, multi-primary replication, the server's clock, and whether a
 /// table script was interrupted.
-CheckResult settingsVerdict(const ProbeInput &input, const MySqlServer &server);
+CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the server allows as many connections as the connection pools of all nodes may open
 /// (facts: databases, connections).
-CheckResult connectionsVerdict(const ProbeInput &input, const MySqlServer &server);
+CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &server);
 /// Checks that the JDBC driver of the plan works with the server (facts: databases, drivers).
-CheckResult driverVerdict(const ProbeInput &input, const MySqlServer &server);
+CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server);
 
 } // namespace das

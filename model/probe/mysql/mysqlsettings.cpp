@@ -76,7 +76,7 @@ bool hasScriptTables(const MySqlServer &server, const PlannedDatabase &database)
 /// Up to DAS 3.0.1 all record stores use MyISAM; later only the write-optimised store does.
 bool usesMyIsam(const ProbeInput &input)
 {
-    return !profileOf(input).traits.writeOptimizedStore ||
+    return !profileOrEmpty(input).traits.writeOptimizedStore ||
            input.plan.eventStore.kind == EventStoreKind::Database;
 }
 
@@ -92,7 +92,7 @@ constexpr int kMyIsamKeyBytes = 1000;
 
 bool holdsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 {
-    return profileOf(input).traits.analyticsFileSystem &&
+    return profileOrEmpty(input).traits.analyticsFileSystem &&
            input.plan.eventStore.kind == EventStoreKind::Database &&
            database.name == input.plan.databases.eventStore.name;
 }
@@ -101,7 +101,7 @@ bool holdsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 /// the 65535-byte row limit of InnoDB and MyISAM with a single-byte character set.
 bool holdsWideRecords(const ProbeInput &input, const PlannedDatabase &database)
 {
-    return hasWideRecords(profileOf(input)) && database.tables == TableSource::Product;
+    return hasWideRecords(profileOrEmpty(input)) && database.tables == TableSource::Product;
 }
 
 /// Returns the issue that the character set of an existing database will cause when its tables are
@@ -139,7 +139,7 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
                                      !server.isOn(u"innodb_large_prefix"_s)
                                  ? u"1071"_s
                                  : u"1709"_s);
-    if (!profileOf(input).traits.strictScript)
+    if (!profileOrEmpty(input).traits.strictScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
                                .arg(database.name, characterSet),
@@ -259,10 +259,10 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 {
     const QString usersDatabase = server.findSchemaName(input.plan.databases.users.name);
     const QString characterSet = server.schemas.value(usersDatabase).characterSet;
-    if (usersDatabase.isEmpty() || profileOf(input).id.isEmpty())
+    if (usersDatabase.isEmpty() || profileOrEmpty(input).id.isEmpty())
         return {};
     if (!characterSet.startsWith("utf8"_L1))
-        return profileOf(input).traits.strictScript && server.supportsLongKeys()
+        return profileOrEmpty(input).traits.strictScript && server.supportsLongKeys()
                    ? Text::tr("User names can contain only Latin letters. To change this before it "
                               "has tables: ALTER DATABASE %1 CHARACTER SET utf8")
                          .arg(quotedIdentifier(*input.plan.connection().type, usersDatabase))
@@ -277,7 +277,7 @@ QString userNameEncodingHint(const ProbeInput &input, const MySqlServer &server)
 
 } // namespace
 
-CheckResult encodingVerdict(const ProbeInput &input, const MySqlServer &server)
+CheckResult checkCharacterSets(const ProbeInput &input, const MySqlServer &server)
 {
     QList<CheckResult> issues;
     QJsonObject databases;
@@ -303,9 +303,9 @@ CheckResult encodingVerdict(const ProbeInput &input, const MySqlServer &server)
     return combineIssues(issues, passedSummary, userNameEncodingHint(input, server), facts);
 }
 
-CheckResult settingsVerdict(const ProbeInput &input, const MySqlServer &server)
+CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &server)
 {
-    const ProductProfile &profile = profileOf(input);
+    const ProductProfile &profile = profileOrEmpty(input);
     const bool isStrict = refusesZeroDates(server);
     // The script for MySQL 5.7 has several columns that default to the current time, which MySQL
     // 5.5 rejects.

@@ -27,9 +27,9 @@ tl::unexpected<ProbeFault> wrongProtocolError(ProbeSocket &socket, const Databas
 
 /// Returns the messages for known error codes. Codes from 2000 to 2999 and from 5000 on come from
 /// the client library, all others from the server.
-const QList<FaultWords<unsigned>> &knownMySqlErrors()
+const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
 {
-    static const QList<FaultWords<unsigned>> errors{
+    static const QList<KnownDatabaseError<unsigned>> errors{
         {{1045},
          QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
          QT_TRANSLATE_NOOP(
@@ -139,32 +139,35 @@ ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConne
 MySqlCredentials mySqlCredentials(const ProbeInput &input, const MySqlHandshake &handshake)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    return {handshake.address, mysql.port, mysql.user, passwordOf(input),
+    return {handshake.address, mysql.port, mysql.user, connectionPassword(input),
             usesTls(mysql, handshake.greeting)};
 }
 
 ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, const ProbeRun &run)
 {
     const DatabaseConnection &mysql = input.plan.connection();
-    const DatabaseCaller caller{mysql.user, databaseTarget(mysql), !passwordOf(input).isEmpty()};
+    const SignInContext signInContext{mysql.user, databaseTarget(mysql),
+                                      !connectionPassword(input).isEmpty()};
     if (run.isCancelled())
         return {Text::tr("Stopped")};
     if (session.isTimeUp())
-        return slowServerFault(caller.target, run);
-    return mySqlFault(session.errorCode(), session.errorText(), caller);
+        return slowServerFault(signInContext.target, run);
+    return mySqlFault(session.errorCode(), session.errorText(), signInContext);
 }
 
-ProbeFault mySqlFault(unsigned code, const QString &serverMessage, const DatabaseCaller &caller)
+ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
+                      const SignInContext &signInContext)
 {
-    if (code == 1045 && !caller.hasPassword)
-        return {
-            faultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"), serverMessage, caller),
-            Text::tr("Enter the password")};
+    if (code == 1045 && !signInContext.hasPassword)
+        return {formatFaultText(QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
+                                serverMessage, signInContext),
+                Text::tr("Enter the password")};
     const auto knownError = std::ranges::find_if(
-        knownMySqlErrors(), [code](const auto &row) { return row.marks.contains(code); });
+        knownMySqlErrors(), [code](const auto &row) { return row.identifiers.contains(code); });
     if (knownError != knownMySqlErrors().cend())
-        return knownError->fault(serverMessage, caller);
-    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage, caller),
+        return knownError->fault(serverMessage, signInContext);
+    return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
+                            signInContext),
             Text::tr("Look up error %1 in the server's manual").arg(code)};
 }
 

@@ -27,6 +27,7 @@ ProbeFault sessionFault(const MySqlSession &session, const ProbeInput &input, co
 
 /// Returns the user-facing description of an error code of the server or the client library.
 /// Passwords in `serverMessage` must already be masked.
-ProbeFault mySqlFault(unsigned code, const QString &serverMessage, const DatabaseCaller &caller);
+ProbeFault mySqlFault(unsigned code, const QString &serverMessage,
+                      const SignInContext &signInContext);
 
 } // namespace das

@@ -39,7 +39,7 @@ bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting)
     const TlsMode tlsMode = mySqlTlsMode(mysql.urlOptions);
     if (!greeting.offersTls || tlsMode.use == TlsMode::Use::Never)
         return false;
-    if (tlsMode.isSaid || !usesConnectorJ5(mysql))
+    if (tlsMode.isExplicit || !usesConnectorJ5(mysql))
         return true;
     const QVersionNumber serverVersion = greeting.version.reportedVersion();
     return serverVersion >= QVersionNumber(5, 7, 6) ||

@@ -11,15 +11,15 @@ namespace {
 
 /// Returns a query whose result is the CREATE DATABASE statement if the database is missing, and
 /// empty otherwise. It is the text for psql without the final gexec command.
-QString creationStatementQuery(const DatabaseConnection &server, const QList<DatabasePlace> &places,
-                               const QString &database)
+QString creationStatementQuery(const DatabaseConnection &server,
+                               const QList<PlannedDatasource> &datasources, const QString &database)
 {
     DatabaseConnection owner = server;
     // The URL parameters may name a schema, which must not be created here.
     owner.urlOptions.clear();
-    const auto place = std::ranges::find(places, database, &DatabasePlace::database);
-    if (place != places.end())
-        owner.user = place->user;
+    const auto datasource = std::ranges::find(datasources, database, &PlannedDatasource::database);
+    if (datasource != datasources.end())
+        owner.user = datasource->user;
     return owner.type->create(owner, database, false).remove(u"\\gexec\n"_s);
 }
 
@@ -36,7 +36,7 @@ Result<SqlAnswer> runPostgresSession(const ProbeRun &run, const DatabaseConnecti
         return fail(Text::tr("This requires the package %1").arg(kPostgresPackage));
     SqlAnswer answer = reply->answers.first();
     if (const auto fault = postgresSessionFault(run, server, session, answer))
-        answer.error = failAs(*fault).value().message;
+        answer.error = failWithFault(*fault).value().message;
     return answer;
 }
 
@@ -51,15 +51,15 @@ Result<SqlAnswer> requireSuccess(const SqlAnswer &answer)
 Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QStringList &created)
 {
     const DatabaseConnection &server = input.plan.connection();
-    const QList<DatabasePlace> places = databasePlaces(input);
+    const QList<PlannedDatasource> datasources = plannedDatasources(input);
     const PostgresHandshakeResult handshake =
-        readPostgresGreeting(run, server, places, server.user);
+        readPostgresGreeting(run, server, datasources, server.user);
     if (!handshake)
-        return failAs(handshake.error().fault);
+        return failWithFault(handshake.error().fault);
     const QList<PlannedDatabase> planned = plannedDatabases(input.plan);
-    SqlSession session{handshake->database, server.user, passwordOf(input), {}};
+    SqlSession session{handshake->database, server.user, connectionPassword(input), {}};
     for (const PlannedDatabase &database : planned)
-        session.statements.append(creationStatementQuery(server, places, database.name));
+        session.statements.append(creationStatementQuery(server, datasources, database.name));
     const Result<SqlAnswer> creationStatements =
         runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
     if (!creationStatements)
@@ -89,21 +89,23 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QString
 }
 
 Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
-                                  const DatabasePlace &place, const TableStatements &statements)
+                                  const PlannedDatasource &datasource,
+                                  const TableStatements &statements)
 {
     const DatabaseConnection &server = input.plan.connection();
     const PostgresHandshakeResult handshake =
-        readPostgresGreeting(run, server, {place}, place.user);
+        readPostgresGreeting(run, server, {datasource}, datasource.user);
     if (!handshake)
-        return failAs(handshake.error().fault);
-    SqlSession session{place.database, place.user, place.password, {schemaInfoQuery(place)}};
+        return failWithFault(handshake.error().fault);
+    SqlSession session{
+        datasource.database, datasource.user, datasource.password, {schemaInfoQuery(datasource)}};
     const Result<SqlAnswer> answer =
         runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
     if (!answer)
         return tl::unexpected(answer.error());
     const std::optional<PostgresSchema> schema = parseSchemaInfo(*answer);
     if (!schema || !schema->exists || !schema->canCreateTables)
-        return fail(Text::tr("%1 has no schema there for the tables").arg(place.user));
+        return fail(Text::tr("%1 has no schema there for the tables").arg(datasource.user));
     if (schema->tableCount > 0)
         return false;
     const Result<QStringList> script = statements(false);

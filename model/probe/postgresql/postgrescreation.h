@@ -11,6 +11,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QString
 /// Implements DatabaseClient::createTables for PostgreSQL. Also fails if the user has no schema in
 /// which tables may be created.
 Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
-                                  const DatabasePlace &place, const TableStatements &statements);
+                                  const PlannedDatasource &datasource,
+                                  const TableStatements &statements);
 
 } // namespace das

@@ -21,15 +21,15 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
                      const PostgresHandshakeResult &handshake)
 {
     const PostgresHandshake &observed = handshake ? *handshake : handshake.error().handshake;
-    if (!handshake && handshake.error().check == kServer) {
-        run.giveUp(kServer, handshake.error().fault, Text::tr("Requires the server"));
+    if (!handshake && handshake.error().check == kServerCheck) {
+        run.giveUp(kServerCheck, handshake.error().fault, Text::tr("Requires the server"));
         return false;
     }
-    run.report(kServer, ProbeStatus::Passed,
+    run.report(kServerCheck, ProbeStatus::Passed,
                Text::tr("%1 responds: %2").arg(databaseTarget(server), server.type->title), {},
                {{u"product"_s, server.type->title}});
-    if (!handshake && handshake.error().check == kTls) {
-        run.giveUp(kTls, handshake.error().fault, Text::tr("Requires the encryption"));
+    if (!handshake && handshake.error().check == kTlsCheck) {
+        run.giveUp(kTlsCheck, handshake.error().fault, Text::tr("Requires the encryption"));
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
@@ -37,10 +37,10 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
                             {u"used"_s, !observed.tlsVersion.isEmpty()},
                             {u"version"_s, observed.tlsVersion}};
     if (tlsMode.use == TlsMode::Use::Never)
-        run.report(kTls, ProbeStatus::Passed, Text::tr("The URL parameters turn off encryption"),
-                   {}, facts);
+        run.report(kTlsCheck, ProbeStatus::Passed,
+                   Text::tr("The URL parameters turn off encryption"), {}, facts);
     else if (observed.tlsVersion.isEmpty())
-        run.report(kTls, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
+        run.report(kTlsCheck, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
                    facts);
     else
         reportEncrypted(
@@ -64,7 +64,7 @@ struct UserSignIns {
 /// `sharedHandshake`. `firstHandshake` is the existing result for the connection's main user.
 UserSignIns collectUserSignIns(ProbeRun &run, const ProbeInput &input,
                                const PostgresHandshakeResult &firstHandshake,
-                               const QList<DatabasePlace> &places,
+                               const QList<PlannedDatasource> &datasources,
                                PostgresHandshake &sharedHandshake)
 {
     UserSignIns signIns;
@@ -74,16 +74,18 @@ UserSignIns collectUserSignIns(ProbeRun &run, const ProbeInput &input,
         seenUsers.append(user);
         if (!handshake)
             return signIns.failures.append(handshake.error().fault);
-        signIns.sessions.append({handshake->database, user, password, serverInfoQueries(places)});
+        signIns.sessions.append(
+            {handshake->database, user, password, serverInfoQueries(datasources)});
         sharedHandshake.authMethods.insert(handshake->authMethods);
         signIns.needsScram =
             signIns.needsScram || handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
-    addUser(firstHandshake, input.plan.connection().user, passwordOf(input));
-    for (const DatabasePlace &place : places) {
-        if (!seenUsers.contains(place.user))
-            addUser(readPostgresGreeting(run, input.plan.connection(), places, place.user),
-                    place.user, place.password);
+    addUser(firstHandshake, input.plan.connection().user, connectionPassword(input));
+    for (const PlannedDatasource &datasource : datasources) {
+        if (!seenUsers.contains(datasource.user))
+            addUser(
+                readPostgresGreeting(run, input.plan.connection(), datasources, datasource.user),
+                datasource.user, datasource.password);
     }
     return signIns;
 }
@@ -95,7 +97,8 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signIns.sessions);
     if (!reply || !reply->hasDriver) {
-        run.report(kSignIn, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+        run.report(kSignInCheck, ProbeStatus::Warned,
+                   Text::tr("User and databases were not tested"),
                    reply ? Text::tr("Install the package %1, and test again").arg(kPostgresPackage)
                          : reply.error().text());
         return false;
@@ -109,8 +112,8 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     }
     const QStringList users = server.users.keys();
     const ProbeFault fault =
-        signIns.failures.value(0, {Text::tr("%1 signed in").arg(listed(users)), {}});
-    run.report(kSignIn, signIns.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+        signIns.failures.value(0, {Text::tr("%1 signed in").arg(abbreviatedList(users)), {}});
+    run.report(kSignInCheck, signIns.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                fault.summary, fault.hint,
                {{u"version"_s, run.quoted(server.version)},
                 {u"accounts"_s, QJsonArray::fromStringList(users)}});
@@ -123,12 +126,16 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
 {
     QList<SqlSession> sessions;
     QList<PostgresDatasource *> inspected;
-    for (PostgresDatasource &place : server.datasources) {
+    for (PostgresDatasource &datasource : server.datasources) {
         if (sessions.size() == kMaxInspectedDatasources ||
-            !server.databases.contains(place.database) || !server.users.contains(place.user))
+            !server.databases.contains(datasource.database) ||
+            !server.users.contains(datasource.user))
             continue;
-        sessions.append({place.database, place.user, place.password, {schemaInfoQuery(place)}});
-        inspected.append(&place);
+        sessions.append({datasource.database,
+                         datasource.user,
+                         datasource.password,
+                         {schemaInfoQuery(datasource)}});
+        inspected.append(&datasource);
     }
     if (sessions.isEmpty())
         return;
@@ -147,29 +154,29 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
 {
     const DatabaseConnection &connection = input.plan.connection();
     PostgresServer server;
-    const QList<DatabasePlace> places = databasePlaces(input);
-    for (const DatabasePlace &place : places)
-        server.datasources.append({place});
+    const QList<PlannedDatasource> datasources = plannedDatasources(input);
+    for (const PlannedDatasource &datasource : datasources)
+        server.datasources.append({datasource});
     const PostgresHandshakeResult firstHandshake =
-        readPostgresGreeting(run, connection, places, connection.user);
+        readPostgresGreeting(run, connection, datasources, connection.user);
     if (!reportHandshake(run, connection, firstHandshake))
         return;
     PostgresHandshake handshake =
         firstHandshake ? *firstHandshake : firstHandshake.error().handshake;
-    UserSignIns signIns = collectUserSignIns(run, input, firstHandshake, places, handshake);
+    UserSignIns signIns = collectUserSignIns(run, input, firstHandshake, datasources, handshake);
     QStringList missing;
     if (signIn(run, input, handshake, signIns, server)) {
         inspectDatasources(run, input, handshake, server);
-        const CheckResult databases = databasesVerdict(input, server);
+        const CheckResult databases = checkDatabasesExist(input, server);
         missing = databases.facts[u"missing"_s].toVariant().toStringList();
-        report(run, u"databases"_s, databases);
-        report(run, u"rights"_s, rightsVerdict(server));
-        report(run, u"encoding"_s, encodingVerdict(server));
-        report(run, u"settings"_s, settingsVerdict(input, server));
-        report(run, u"connections"_s, connectionsVerdict(input, server));
+        reportResult(run, u"databases"_s, databases);
+        reportResult(run, u"rights"_s, checkPrivileges(server));
+        reportResult(run, u"encoding"_s, checkCharacterSets(server));
+        reportResult(run, u"settings"_s, checkServerSettings(input, server));
+        reportResult(run, u"connections"_s, checkConnectionLimits(input, server));
     }
     if (signIns.failures.isEmpty()) {
-        CheckResult driver = driverVerdict(input, signIns.needsScram);
+        CheckResult driver = checkJdbcDriver(input, signIns.needsScram);
         if (driver.status != ProbeStatus::Failed) {
             // With TLS, the JDBC driver connects to the server directly and not through the relay.
             const std::unique_ptr<Relay> relay = handshake.tlsVersion.isEmpty()
@@ -181,7 +188,7 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
             if (jdbcResult && run.remainingMs() > 0)
                 driver = *jdbcResult;
         }
-        report(run, u"driver"_s, driver);
+        reportResult(run, u"driver"_s, driver);
     }
     run.skipRest(Text::tr("Requires the sign-in"));
 }

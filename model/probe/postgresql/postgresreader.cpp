@@ -66,13 +66,13 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
                                "way. Or allow more time for the test")};
 }
 
-QStringList serverInfoQueries(const QList<DatabasePlace> &places)
+QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources)
 {
     QStringList names;
     QStringList lowerNames;
-    for (const DatabasePlace &place : places) {
-        names.append(place.database);
-        lowerNames.append(place.database.toLower());
+    for (const PlannedDatasource &datasource : datasources) {
+        names.append(datasource.database);
+        lowerNames.append(datasource.database.toLower());
     }
     // The empty name keeps the list valid, because "IN ()" is a syntax error.
     names.append(QString());
@@ -104,7 +104,7 @@ void parseServerInfo(PostgresServer &server, const QString &user, const SqlAnswe
         server.databases.insert(row.value(0), {row.value(1), row.value(2), row.value(3).toInt()});
 }
 
-QString schemaInfoQuery(const DatabasePlace &place)
+QString schemaInfoQuery(const PlannedDatasource &datasource)
 {
     const QString tableCountQuery =
         u"(SELECT count(*) FROM pg_class c WHERE c.relnamespace = n.oid AND "
@@ -118,8 +118,9 @@ QString schemaInfoQuery(const DatabasePlace &place)
                                "has_table_privilege(c.oid, 'UPDATE') AND "
                                "has_table_privilege(c.oid, 'DELETE'))"_s) +
            u" FROM (SELECT "_s +
-           (place.schema.isEmpty() ? u"current_schema()"_s
-                                   : u"CAST(%1 AS name)"_s.arg(postgresLiteral(place.schema))) +
+           (datasource.schema.isEmpty()
+                ? u"current_schema()"_s
+                : u"CAST(%1 AS name)"_s.arg(postgresLiteral(datasource.schema))) +
            u" AS name) s LEFT JOIN pg_namespace n ON n.nspname = s.name"_s;
 }
 

@@ -24,12 +24,12 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
 
 /// Returns the queries for the server settings, the current user and the databases of
 /// `datasources`.
-QStringList serverInfoQueries(const QList<DatabasePlace> &places);
+QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources);
 /// Stores the results of serverInfoQueries(), which were run as `user`, in `server`.
 void parseServerInfo(PostgresServer &server, const QString &user, const SqlAnswer &answer);
 
 /// Returns the query for the schema of a datasource and the current user's privileges in it.
-QString schemaInfoQuery(const DatabasePlace &place);
+QString schemaInfoQuery(const PlannedDatasource &datasource);
 /// Parses the result of schemaInfoQuery(). Returns std::nullopt if there is no result row.
 std::optional<PostgresSchema> parseSchemaInfo(const SqlAnswer &answer);
 

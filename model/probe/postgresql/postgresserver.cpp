@@ -23,33 +23,34 @@ QString quotedName(const QString &name)
 
 /// Returns the reason why the user of a datasource cannot create or use its tables. The summary is
 /// empty if the user can.
-ProbeFault findPrivilegeFault(const PostgresDatasource &place)
+ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
 {
-    if (!place.schemaState)
-        return place.fault;
-    const PostgresSchema &schema = *place.schemaState;
-    const QString hintPrefix = Text::tr("As the owner of the database %1: ").arg(place.database);
+    if (!datasource.schemaState)
+        return datasource.fault;
+    const PostgresSchema &schema = *datasource.schemaState;
+    const QString hintPrefix =
+        Text::tr("As the owner of the database %1: ").arg(datasource.database);
     if (!schema.exists)
-        return {
-            Text::tr("%1 has no schema %2 for %3")
-                .arg(place.database, schema.name.isEmpty() ? u"public"_s : schema.name, place.user),
-            hintPrefix + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
-                             quotedName(schema.name.isEmpty() ? place.user : schema.name),
-                             quotedName(place.user))};
-    const bool isCreatedByScript =
-        place.tables == TableSource::ServerScript || place.tables == TableSource::MetricsScript;
+        return {Text::tr("%1 has no schema %2 for %3")
+                    .arg(datasource.database, schema.name.isEmpty() ? u"public"_s : schema.name,
+                         datasource.user),
+                hintPrefix + u"CREATE SCHEMA %1 AUTHORIZATION %2"_s.arg(
+                                 quotedName(schema.name.isEmpty() ? datasource.user : schema.name),
+                                 quotedName(datasource.user))};
+    const bool isCreatedByScript = datasource.tables == TableSource::ServerScript ||
+                                   datasource.tables == TableSource::MetricsScript;
     const bool needsTables = schema.tableCount == 0 || !isCreatedByScript;
     if (needsTables && !schema.canCreateTables)
-        return {Text::tr("%1 cannot create tables in %2").arg(place.user, place.database),
+        return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
                 hintPrefix + u"GRANT ALL ON SCHEMA %1 TO %2"_s.arg(quotedName(schema.name),
-                                                                   quotedName(place.user))};
+                                                                   quotedName(datasource.user))};
     if (schema.inaccessibleTableCount > 0)
         return {Text::tr("%1 cannot read and write %2 of the %3 tables in %4")
-                    .arg(place.user, localNumber(schema.inaccessibleTableCount),
-                         localNumber(schema.tableCount), place.database),
+                    .arg(datasource.user, localizedNumber(schema.inaccessibleTableCount),
+                         localizedNumber(schema.tableCount), datasource.database),
                 hintPrefix + u"GRANT ALL ON ALL TABLES IN SCHEMA %1 TO %2; "
                              "GRANT ALL ON ALL SEQUENCES IN SCHEMA %1 TO %2"_s.arg(
-                                 quotedName(schema.name), quotedName(place.user))};
+                                 quotedName(schema.name), quotedName(datasource.user))};
     return {};
 }
 
@@ -63,7 +64,7 @@ bool supportsScram(const JarSurvey &jar)
 
 } // namespace
 
-CheckResult databasesVerdict(const ProbeInput &input, const PostgresServer &server)
+CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &server)
 {
     const QString &user = input.plan.connection().user;
     FoundDatabases found{
@@ -74,60 +75,65 @@ CheckResult databasesVerdict(const ProbeInput &input, const PostgresServer &serv
         Text::tr(
             "Ask an administrator to run the SQL of das-setup databases, or ALTER ROLE %1 CREATEDB")
             .arg(quotedName(user))};
-    for (const PostgresDatasource &place : server.datasources) {
-        if (place.schemaState)
-            found.tableCounts.insert(place.database, found.tableCounts[place.database].toInt() +
-                                                         place.schemaState->tableCount);
+    for (const PostgresDatasource &datasource : server.datasources) {
+        if (datasource.schemaState)
+            found.tableCounts.insert(datasource.database,
+                                     found.tableCounts[datasource.database].toInt() +
+                                         datasource.schemaState->tableCount);
     }
-    return databasesVerdict(input, found);
+    return checkDatabasesExist(input, found);
 }
 
-CheckResult rightsVerdict(const PostgresServer &server)
+CheckResult checkPrivileges(const PostgresServer &server)
 {
     if (server.databases.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
     // Only the first fault is described in full. The other databases are listed by name.
     ProbeFault firstFault;
     QStringList affectedDatabases;
-    for (const PostgresDatasource &place : server.datasources) {
-        if (!server.databases.contains(place.database))
+    for (const PostgresDatasource &datasource : server.datasources) {
+        if (!server.databases.contains(datasource.database))
             continue;
-        const ProbeFault fault = findPrivilegeFault(place);
+        const ProbeFault fault = findPrivilegeFault(datasource);
         if (fault.summary.isEmpty())
             continue;
         if (affectedDatabases.isEmpty())
             firstFault = fault;
-        if (!affectedDatabases.contains(place.database))
-            affectedDatabases.append(place.database);
+        if (!affectedDatabases.contains(datasource.database))
+            affectedDatabases.append(datasource.database);
     }
     const QJsonObject facts{{u"databases"_s, QJsonArray::fromStringList(affectedDatabases)}};
     if (affectedDatabases.size() > 1)
         firstFault.summary +=
-            u"; "_s + Text::tr("similar problems with %1").arg(listed(affectedDatabases.mid(1)));
+            u"; "_s +
+            Text::tr("similar problems with %1").arg(abbreviatedList(affectedDatabases.mid(1)));
     if (!affectedDatabases.isEmpty())
         return {ProbeStatus::Failed, firstFault.summary, firstFault.hint, facts};
     return {ProbeStatus::Passed,
-            Text::tr("%1 has all privileges on every database").arg(listed(server.users.keys())),
+            Text::tr("%1 has all privileges on every database")
+                .arg(abbreviatedList(server.users.keys())),
             {},
             facts};
 }
 
-CheckResult encodingVerdict(const PostgresServer &server)
+CheckResult checkCharacterSets(const PostgresServer &server)
 {
     QJsonObject databases;
     QStringList nonUtf8Databases;
-    for (const PostgresDatasource &place : server.datasources) {
-        if (!server.databases.contains(place.database) || databases.contains(place.database))
+    for (const PostgresDatasource &datasource : server.datasources) {
+        if (!server.databases.contains(datasource.database) ||
+            databases.contains(datasource.database))
             continue;
-        const QString encoding = server.databases.value(place.database).encoding;
-        databases.insert(place.database, QJsonObject{{u"characterSet"_s, encoding}});
-        if (encoding != "UTF8"_L1 && place.tables == TableSource::ServerScript)
-            nonUtf8Databases.append(u"%1 (%2)"_s.arg(place.database, encoding));
+        const QString encoding = server.databases.value(datasource.database).encoding;
+        databases.insert(datasource.database, QJsonObject{{u"characterSet"_s, encoding}});
+        if (encoding != "UTF8"_L1 && datasource.tables == TableSource::ServerScript)
+            nonUtf8Databases.append(u"%1 (%2)"_s.arg(datasource.database, encoding));
     }
     const QJsonObject facts{{u"databases"_s, databases}};
     if (!nonUtf8Databases.isEmpty())
         return {ProbeStatus::Warned,
-                Text::tr("%1 cannot store all letters of user names").arg(listed(nonUtf8Databases)),
+                Text::tr("%1 cannot store all letters of user names")
+                    .arg(abbreviatedList(nonUtf8Databases)),
                 Text::tr("Create the databases again with ENCODING 'UTF8' TEMPLATE template0"),
                 facts};
     return {ProbeStatus::Passed,
@@ -137,17 +143,17 @@ CheckResult encodingVerdict(const PostgresServer &server)
             facts};
 }
 
-CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &server)
+CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server)
 {
     QJsonObject tables;
     QStringList scripts;
-    for (const PostgresDatasource &place : server.datasources) {
-        const bool tablesExist = place.schemaState && place.schemaState->tableCount > 0;
-        const QString script =
-            tableScript(*input.plan.connection().type, profileOf(input), place.tables, false);
-        tables.insert(place.database, tablesExist        ? u"there"_s
-                                      : script.isEmpty() ? u"server"_s
-                                                         : script);
+    for (const PostgresDatasource &datasource : server.datasources) {
+        const bool tablesExist = datasource.schemaState && datasource.schemaState->tableCount > 0;
+        const QString script = tableScript(*input.plan.connection().type, profileOrEmpty(input),
+                                           datasource.tables, false);
+        tables.insert(datasource.database, tablesExist        ? u"there"_s
+                                           : script.isEmpty() ? u"server"_s
+                                                              : script);
         if (!tablesExist && !script.isEmpty() && !scripts.contains(script))
             scripts.append(script);
     }
@@ -178,41 +184,41 @@ CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &serve
             facts};
 }
 
-CheckResult connectionsVerdict(const ProbeInput &input, const PostgresServer &server)
+CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer &server)
 {
     QMap<QString, int> poolsByUser;
     QMap<QString, int> poolsByDatabase;
     QSet<QString> seenPurposes;
-    for (const PostgresDatasource &place : server.datasources) {
+    for (const PostgresDatasource &datasource : server.datasources) {
         // Each node opens only one of the local registry databases, so they count once.
-        if (seenPurposes.contains(place.purpose))
+        if (seenPurposes.contains(datasource.purpose))
             continue;
-        seenPurposes.insert(place.purpose);
-        ++poolsByUser[place.user];
-        if (place.purpose != "local"_L1)
-            ++poolsByDatabase[place.database];
+        seenPurposes.insert(datasource.purpose);
+        ++poolsByUser[datasource.user];
+        if (datasource.purpose != "local"_L1)
+            ++poolsByDatabase[datasource.database];
     }
-    QList<ConnectionShare> shares;
-    const auto addLimit = [&shares](const QString &name, int limit, int pools,
-                                    const QString &objectType) {
+    QList<SpecificConnectionLimit> specificLimits;
+    const auto addLimit = [&specificLimits](const QString &name, int limit, int pools,
+                                            const QString &objectType) {
         const QString statement =
             u"ALTER %1 %2 CONNECTION LIMIT "_s.arg(objectType, quotedName(name));
         if (limit >= 0)
-            shares.append({name, limit, pools, [statement](qsizetype newLimit) {
-                               return statement + QString::number(newLimit);
-                           }});
+            specificLimits.append({name, limit, pools, [statement](qsizetype newLimit) {
+                                       return statement + QString::number(newLimit);
+                                   }});
     };
     for (auto it = poolsByUser.cbegin(); it != poolsByUser.cend(); ++it)
         addLimit(it.key(), server.users.value(it.key()).connectionLimit, *it, u"ROLE"_s);
     for (auto it = poolsByDatabase.cbegin(); it != poolsByDatabase.cend(); ++it)
         addLimit(it.key(), server.databases.value(it.key()).connectionLimit, *it, u"DATABASE"_s);
-    return connectionsVerdict(
-        input,
-        {server.maxConnections, server.otherConnections, connectionPools(input.profile, input.plan),
-         shares, Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
+    return checkConnectionLimits(
+        input, {server.maxConnections, server.otherConnections,
+                connectionPools(input.profile, input.plan), specificLimits,
+                Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
 }
 
-CheckResult driverVerdict(const ProbeInput &input, bool needsScram)
+CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram)
 {
     const DatabaseConnection &server = input.plan.connection();
     const JarSurvey jar = surveyJar(server.driverJar);

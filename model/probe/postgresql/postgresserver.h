@@ -25,7 +25,7 @@ struct PostgresSchema {
 };
 
 /// A datasource of the plan, together with what the test found in its PostgreSQL database.
-struct PostgresDatasource : DatabasePlace {
+struct PostgresDatasource : PlannedDatasource {
     /// The state of the datasource's schema, or std::nullopt if the database was not opened.
     std::optional<PostgresSchema> schemaState = {};
     /// The reason why the database could not be opened. Empty if the test did not try to open it.
@@ -61,22 +61,22 @@ struct PostgresServer {
     QMap<QString, PostgresUser> users;
     /// The existing databases whose names match the plan if case is ignored, keyed by name.
     QMap<QString, PostgresDatabase> databases;
-    QList<PostgresDatasource> places;
+    QList<PostgresDatasource> datasources;
 };
 
 /// Checks that each database of the plan exists, or that the connection's user may create it.
-CheckResult databasesVerdict(const ProbeInput &input, const PostgresServer &server);
+CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &server);
 /// Checks that each user may create and use the tables of its datasources. Since PostgreSQL 15,
 /// users may not create tables in the schema `public` by default (PostgreSQL 15, release notes).
-CheckResult rightsVerdict(const PostgresServer &server);
+CheckResult checkPrivileges(const PostgresServer &server);
 /// Checks that the databases that can hold user names have the encoding UTF8.
-CheckResult encodingVerdict(const PostgresServer &server);
+CheckResult checkCharacterSets(const PostgresServer &server);
 /// Checks that the server is writable, and that its version supports the SQL of the product.
-CheckResult settingsVerdict(const ProbeInput &input, const PostgresServer &server);
+CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &server);
 /// Checks that the connection limits of the server, the users and the databases are high enough for
 /// the connection pools of all nodes.
-CheckResult connectionsVerdict(const ProbeInput &input, const PostgresServer &server);
+CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer &server);
 /// Checks that the JDBC driver of the plan supports SCRAM authentication if a user needs it.
-CheckResult driverVerdict(const ProbeInput &input, bool needsScram);
+CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram);
 
 } // namespace das

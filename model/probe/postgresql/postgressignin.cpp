@@ -50,9 +50,9 @@ const QString kNoHbaEntryState{u"28000"_s};
 
 /// Returns the messages for known errors. The driver gives no SQL state for a failed sign-in, so
 /// those errors are also recognised by their English text.
-const QList<FaultWords<QLatin1StringView>> &knownPostgresErrors()
+const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
 {
-    static const QList<FaultWords<QLatin1StringView>> errors{
+    static const QList<KnownDatabaseError<QLatin1StringView>> errors{
         {{"no password supplied"_L1, "empty password"_L1},
          QT_TRANSLATE_NOOP("das", "%1 needs a password on %2"),
          QT_TRANSLATE_NOOP("das", "Enter the password")},
@@ -110,9 +110,10 @@ tl::unexpected<PostgresFault> notPostgresError(ProbeSocket &socket,
 {
     constexpr qsizetype kSampleBytes = 40;
     bytes += socket.readUntil("\n", kSampleBytes);
-    return handshakeFailure(kServer, {Text::tr("%1 is not a PostgreSQL server: %2")
-                                          .arg(databaseTarget(server), protocolOf(bytes, run)),
-                                      Text::tr("Check the port; PostgreSQL's is 5432 by default")});
+    return handshakeFailure(kServerCheck,
+                            {Text::tr("%1 is not a PostgreSQL server: %2")
+                                 .arg(databaseTarget(server), protocolOf(bytes, run)),
+                             Text::tr("Check the port; PostgreSQL's is 5432 by default")});
 }
 
 /// Starts TLS if the URL parameters allow it and the server offers it. Fails if the server does not
@@ -126,18 +127,18 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
         return {};
     const QByteArray answer = socket.write(tlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return handshakeFailure(kServer, socket.fault(server.type->title));
+        return handshakeFailure(kServerCheck, socket.fault(server.type->title));
     if (answer != "S" && answer != "N")
         return notPostgresError(socket, server, answer, run);
     handshake.offersTls = answer == "S";
     if (!handshake.offersTls && postgresTlsMode(server.urlOptions).use == TlsMode::Use::Always)
         return handshakeFailure(
-            kTls,
+            kTlsCheck,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
     if (handshake.offersTls && !socket.startTls())
         return handshakeFailure(
-            kTls,
+            kTlsCheck,
             {Text::tr("Cannot establish an encrypted connection to %1: %2")
                  .arg(databaseTarget(server), run.quoted(socket.fault(server.type->title).summary)),
              Text::tr("Check the server's certificate and ssl_min_protocol_version")});
@@ -152,7 +153,7 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
     handshake.database = database;
     ProbeSocket socket(run, server.host.trimmed(), server.port, true);
     if (!socket.connectToHost())
-        return handshakeFailure(kServer, socket.fault(server.type->title));
+        return handshakeFailure(kServerCheck, socket.fault(server.type->title));
     handshake.address = socket.address();
     if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
         return tl::unexpected(tlsResult.error());
@@ -162,7 +163,7 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
     if (const qsizetype length = postgresBodyLength(answer); length > 0)
         answer += socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return handshakeFailure(kServer, socket.fault(server.type->title));
+        return handshakeFailure(kServerCheck, socket.fault(server.type->title));
     const Result<PostgresGreeting> greeting = parsePostgresGreeting(answer);
     if (!greeting)
         return notPostgresError(socket, server, answer, run);
@@ -229,27 +230,28 @@ TlsMode postgresTlsMode(const QString &urlOptions)
 }
 
 PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
-                                             const QList<DatabasePlace> &places,
+                                             const QList<PlannedDatasource> &datasources,
                                              const QString &user)
 {
-    const DatabaseCaller caller{user, databaseTarget(server)};
+    const SignInContext signInContext{user, databaseTarget(server)};
     PostgresHandshakeResult handshake = requestGreeting(run, server, user, u"postgres"_s);
-    const auto userDatasource = std::ranges::find(places, user, &DatabasePlace::user);
+    const auto userDatasource = std::ranges::find(datasources, user, &PlannedDatasource::user);
     if (handshake && handshake->greeting.sqlState == kNoHbaEntryState &&
-        userDatasource != places.end())
+        userDatasource != datasources.end())
         handshake = requestGreeting(run, server, user, userDatasource->database);
     if (!handshake)
         return handshake;
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(PostgresFault{
-            kSignIn, postgresFault(run.quoted(greeting.refusalReason), greeting.sqlState, caller),
+            kSignInCheck,
+            postgresFault(run.quoted(greeting.refusalReason), greeting.sqlState, signInContext),
             *handshake});
     if (greeting.authMethod == PostgresAuthMethod::ClearText && handshake->tlsVersion.isEmpty())
         return tl::unexpected(
-            PostgresFault{kSignIn,
+            PostgresFault{kSignInCheck,
                           {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
-                               .arg(caller.target, user),
+                               .arg(signInContext.target, user),
                            Text::tr("Use scram-sha-256 or md5 instead of password in pg_hba.conf, "
                                     "or turn on ssl on the server")},
                           *handshake});
@@ -257,16 +259,17 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
 }
 
 ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
-                         const DatabaseCaller &caller)
+                         const SignInContext &signInContext)
 {
     const auto knownError = std::ranges::find_if(knownPostgresErrors(), [&](const auto &error) {
-        return std::ranges::any_of(error.marks, [&](QLatin1StringView identifier) {
+        return std::ranges::any_of(error.identifiers, [&](QLatin1StringView identifier) {
             return sqlState.isEmpty() ? serverMessage.contains(identifier) : sqlState == identifier;
         });
     });
     if (knownError != knownPostgresErrors().cend())
-        return knownError->fault(serverMessage, caller);
-    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage, caller),
+        return knownError->fault(serverMessage, signInContext);
+    return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
+                            signInContext),
             Text::tr("Check the error log of the server")};
 }
 

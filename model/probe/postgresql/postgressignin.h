@@ -80,12 +80,12 @@ TlsMode postgresTlsMode(const QString &urlOptions);
 /// pg_hba.conf does not allow that one. Fails if the server cannot be reached, refuses the user,
 /// lacks required TLS, or requests a clear-text password over an unencrypted connection.
 PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnection &server,
-                                             const QList<DatabasePlace> &places,
+                                             const QList<PlannedDatasource> &datasources,
                                              const QString &user);
 
 /// Returns the user-facing description of a server error. The error is recognised by `sqlState`, or
 /// by `serverMessage` if the SQL state is empty.
 ProbeFault postgresFault(const QString &serverMessage, const QString &sqlState,
-                         const DatabaseCaller &caller);
+                         const SignInContext &signInContext);
 
 } // namespace das

@@ -28,7 +28,7 @@ QString odbcDriver()
 
 /// Returns an ODBC connection string. It always requires TLS, which protects the password.
 QString odbcConnectionString(const QString &driver, const QString &address, int port,
-                             const DatabasePlace &place)
+                             const PlannedDatasource &datasource)
 {
     // An ODBC value in braces may contain any character, but a closing brace must be doubled.
     const auto braced = [](const QString &value) {
@@ -39,47 +39,48 @@ QString odbcConnectionString(const QString &driver, const QString &address, int 
                                        : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
     return u"DRIVER="_s + braced(driver) + u';' +
            serverTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
-           braced(place.database) + u";UID="_s + braced(place.user) + u";PWD="_s +
-           braced(place.password);
+           braced(datasource.database) + u";UID="_s + braced(datasource.user) + u";PWD="_s +
+           braced(datasource.password);
 }
 
 /// Runs `query` once in each datasource. Fails if the das-sql helper program fails.
 Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, int port,
-                                  const QList<DatabasePlace> &places, const QString &query)
+                                  const QList<PlannedDatasource> &datasources, const QString &query)
 {
     SqlRequest request{u"QODBC"_s, address, port, {}, {}};
-    for (const DatabasePlace &place : places)
+    for (const PlannedDatasource &datasource : datasources)
         request.sessions.append(
-            {odbcConnectionString(odbcDriver(), address, port, place), {}, {}, {query}});
+            {odbcConnectionString(odbcDriver(), address, port, datasource), {}, {}, {query}});
     return askBySql(run, request);
 }
 
 /// Returns the user-facing description of an ODBC session that failed or timed out.
-ProbeFault odbcSessionFault(const ProbeRun &run, const DatabaseCaller &caller,
+ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInContext,
                             const SqlAnswer &answer)
 {
     const QString serverMessage = run.quoted(answer.error);
     if (serverMessage.isEmpty())
-        return slowServerFault(caller.target, run);
+        return slowServerFault(signInContext.target, run);
     if (answer.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
-        return {faultText(
+        return {formatFaultText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
-                    serverMessage, caller),
+                    serverMessage, signInContext),
                 Text::tr("Check both, and whether the server allows SQL Server authentication")};
-    return {faultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage, caller),
+    return {formatFaultText(QT_TRANSLATE_NOOP("das", "Response of %2: %3"), serverMessage,
+                            signInContext),
             Text::tr("Check the error log of the server")};
 }
 
 /// Returns the reason why the user of a datasource cannot create tables. The summary is empty if
 /// the user can.
 ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
-                                const DatabasePlace &place, const SqlAnswer &answer)
+                                const PlannedDatasource &datasource, const SqlAnswer &answer)
 {
     if (answer.results.isEmpty())
-        return odbcSessionFault(run, {place.user, target}, answer);
+        return odbcSessionFault(run, {datasource.user, target}, answer);
     if (answer.results.first().value(0).value(0) == "1"_L1)
         return {};
-    return {Text::tr("%1 cannot create tables in %2").arg(place.user, place.database),
+    return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
             Text::tr("Add this user to db_owner there")};
 }
 
@@ -90,27 +91,27 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
     FoundDatabases found;
     found.names = existingNames;
     found.remedy = Text::tr("Ask an administrator to run the SQL of das-setup databases");
-    QList<DatabasePlace> places = databasePlaces(input);
-    places.removeIf([&existingNames](const DatabasePlace &place) {
-        return !existingNames.contains(place.database);
+    QList<PlannedDatasource> datasources = plannedDatasources(input);
+    datasources.removeIf([&existingNames](const PlannedDatasource &datasource) {
+        return !existingNames.contains(datasource.database);
     });
     const int port = input.plan.connection().port;
     const auto reply =
-        queryDatasources(run, address, port, places,
+        queryDatasources(run, address, port, datasources,
                          u"SELECT HAS_PERMS_BY_NAME(DB_NAME(), 'DATABASE', 'CREATE TABLE'), "
                          "(SELECT COUNT(*) FROM sys.tables)"_s);
     ProbeFault fault{reply ? QString() : reply.error().text(), {}};
-    for (qsizetype i = 0; reply && i < places.size(); ++i) {
+    for (qsizetype i = 0; reply && i < datasources.size(); ++i) {
         const SqlAnswer &answer = reply->answers[i];
         if (!answer.results.isEmpty())
-            found.tableCounts.insert(places[i].database,
+            found.tableCounts.insert(datasources[i].database,
                                      answer.results.first().value(0).value(1).toInt());
         if (fault.summary.isEmpty())
-            fault = findCreateTableFault(run, databaseTarget(input.plan.connection()), places[i],
-                                         answer);
+            fault = findCreateTableFault(run, databaseTarget(input.plan.connection()),
+                                         datasources[i], answer);
     }
-    const CheckResult databases = databasesVerdict(input, found);
-    report(run, u"databases"_s, databases);
+    const CheckResult databases = checkDatabasesExist(input, found);
+    reportResult(run, u"databases"_s, databases);
     if (fault.summary.isEmpty())
         run.report(u"rights"_s, ProbeStatus::Passed,
                    Text::tr("The users can create tables in every database"));
@@ -125,11 +126,13 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                                         const QString &address)
 {
     const DatabaseConnection &server = input.plan.connection();
-    const auto reply = queryDatasources(run, address, server.port,
-                                        {{{}, u"master"_s, {}, {}, server.user, passwordOf(input)}},
-                                        u"SELECT name FROM sys.databases"_s);
+    const auto reply =
+        queryDatasources(run, address, server.port,
+                         {{{}, u"master"_s, {}, {}, server.user, connectionPassword(input)}},
+                         u"SELECT name FROM sys.databases"_s);
     if (!reply || !reply->hasDriver || odbcDriver().isEmpty()) {
-        run.report(kSignIn, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+        run.report(kSignInCheck, ProbeStatus::Warned,
+                   Text::tr("User and databases were not tested"),
                    reply ? Text::tr("Install the packages %1, and test again")
                                .arg("libqt6sql6-odbc, tdsodbc"_L1)
                          : reply.error().text());
@@ -139,10 +142,10 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
     if (answer.results.isEmpty()) {
         const ProbeFault fault =
             odbcSessionFault(run, {server.user, databaseTarget(server)}, answer);
-        run.report(kSignIn, ProbeStatus::Failed, fault.summary, fault.hint);
+        run.report(kSignInCheck, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }
-    run.report(kSignIn, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
+    run.report(kSignInCheck, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
     QStringList existingNames;
     for (const QStringList &row : answer.results.first())
         existingNames.append(row.value(0));
@@ -151,14 +154,14 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
 
 void testSqlServer(ProbeRun &run, const ProbeInput &input)
 {
-    const std::optional<QString> address = reachServer(run, input.plan.connection());
+    const std::optional<QString> address = checkServerReachable(run, input.plan.connection());
     if (!address)
         return;
     const std::optional<QStringList> missing = testWithOdbc(run, input, *address);
     if (!missing)
         return run.skipRest(Text::tr("Requires the sign-in"));
     if (const auto driver = jdbcVerdict(run, input, *missing))
-        report(run, u"driver"_s, *driver);
+        reportResult(run, u"driver"_s, *driver);
     run.skipRest(Text::tr("Requires Java, and the JDBC driver in the plan"));
 }
 
@@ -166,8 +169,9 @@ void testSqlServer(ProbeRun &run, const ProbeInput &input)
 
 DatabaseClient sqlServerClient()
 {
-    return {
-        {u"server"_s, kSignIn, u"databases"_s, u"rights"_s, u"driver"_s}, testSqlServer, nullptr};
+    return {{u"server"_s, kSignInCheck, u"databases"_s, u"rights"_s, u"driver"_s},
+            testSqlServer,
+            nullptr};
 }
 
 } // namespace das
