@@ -27,7 +27,7 @@ void testOracle(ProbeRun &run, const ProbeInput &input)
 {
     if (!checkServerReachable(run, input.plan.connection()))
         return;
-    if (const auto driver = jdbcVerdict(run, input))
+    if (const auto driver = testWithJdbcDriver(run, input))
         return reportResult(run, kDriverCheck, *driver);
     run.report(kDriverCheck, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
                Text::tr("Install Java on this computer, and choose the JDBC driver in the plan"));

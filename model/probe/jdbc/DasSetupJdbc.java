@@ -12,9 +12,11 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Opens data sources with the driver on the class path, as a server does. jdbcclient.cpp starts it and gives it a
- * line for each value: the driver's class, the validation query, then URL, user and password of each source, and an
- * empty one.
+ * Opens datasources with the JDBC driver on the class path, as a DAS server does.
+ *
+ * jdbcclient.cpp starts this program and writes one Base64-encoded value per line to its standard
+ * input: the driver class, the validation query, then URL, user and password of each datasource,
+ * and finally an empty line. The program prints one result line per datasource.
  */
 public final class DasSetupJdbc {
     private DasSetupJdbc() {
@@ -23,54 +25,58 @@ public final class DasSetupJdbc {
     public static void main(String[] arguments) throws Exception {
         final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, "US-ASCII"));
         PrintStream output = new PrintStream(System.out, true, "UTF-8");
-        String driver = read(input);
-        String query = read(input);
+        String driver = readValue(input);
+        String query = readValue(input);
         List<String[]> sources = new ArrayList<>();
-        for (String url = read(input); !url.isEmpty(); url = read(input)) {
-            sources.add(new String[] {url, read(input), read(input)});
+        for (String url = readValue(input); !url.isEmpty(); url = readValue(input)) {
+            sources.add(new String[] {url, readValue(input), readValue(input)});
         }
-        // The end of the input means that whoever asked is gone; a driver that hangs would not notice.
-        Thread watch = new Thread(() -> {
+        // Exits when the parent process closes standard input, even if the driver is blocked.
+        Thread parentWatcher = new Thread(() -> {
             try {
                 while (input.read() >= 0) {
                     continue;
                 }
             } catch (IOException e) {
-                // gone as well
+                // A read error also means that the parent process has ended.
             }
             Runtime.getRuntime().halt(1);
         });
-        watch.setDaemon(true);
-        watch.start();
+        parentWatcher.setDaemon(true);
+        parentWatcher.start();
         for (String[] source : sources) {
-            output.println(open(driver, query, source[0], source[1], source[2]));
+            output.println(testConnection(driver, query, source[0], source[1], source[2]));
         }
-        Runtime.getRuntime().halt(0); // drivers have threads of their own
+        // Threads that the driver has started would otherwise keep the JVM running.
+        Runtime.getRuntime().halt(0);
     }
 
-    private static String read(BufferedReader input) throws Exception {
+    private static String readValue(BufferedReader input) throws Exception {
         return new String(Base64.getDecoder().decode(input.readLine()), "UTF-8");
     }
 
-    /** "ok", product, its version, version of the driver; or "failed", code, reason. */
-    private static String open(String driver, String query, String url, String user, String password) {
+    /**
+     * Connects and runs the validation query. Returns tab-separated fields: "ok", the database
+     * product, its version and the driver version; or "failed", an error code and a message.
+     */
+    private static String testConnection(String driver, String query, String url, String user, String password) {
         try {
             Class.forName(driver);
             try (Connection connection = DriverManager.getConnection(url, user, password);
                     Statement statement = connection.createStatement()) {
                 statement.execute(query);
-                DatabaseMetaData about = connection.getMetaData();
-                return line("ok", about.getDatabaseProductName(), about.getDatabaseProductVersion(),
-                        about.getDriverVersion());
+                DatabaseMetaData metadata = connection.getMetaData();
+                return joinFields("ok", metadata.getDatabaseProductName(), metadata.getDatabaseProductVersion(),
+                        metadata.getDriverVersion());
             }
         } catch (SQLException e) {
-            return line("failed", e.getSQLState(), e.getMessage());
+            return joinFields("failed", e.getSQLState(), e.getMessage());
         } catch (Exception | LinkageError e) {
-            return line("failed", e.getClass().getSimpleName(), e.getMessage());
+            return joinFields("failed", e.getClass().getSimpleName(), e.getMessage());
         }
     }
 
-    private static String line(String... parts) {
+    private static String joinFields(String... parts) {
         StringBuilder line = new StringBuilder();
         for (String part : parts) {
             line.append(String.valueOf(part).replaceAll("\\s+", " ")).append('\t');

@@ -182,7 +182,8 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
             const std::unique_ptr<Relay> relay = handshake.tlsVersion.isEmpty()
                                                      ? postgresRelay(handshake, connection.port)
                                                      : nullptr;
-            const auto jdbcResult = jdbcVerdict(run, input, missing, relay ? relay->port() : 0);
+            const auto jdbcResult =
+                testWithJdbcDriver(run, input, missing, relay ? relay->port() : 0);
             // The other checks have already reached the server, so a timeout caused by a slow start
             // of Java is not reported as a failure.
             if (jdbcResult && run.remainingMs() > 0)

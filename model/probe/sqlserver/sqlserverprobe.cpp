@@ -160,7 +160,7 @@ void testSqlServer(ProbeRun &run, const ProbeInput &input)
     const std::optional<QStringList> missing = testWithOdbc(run, input, *address);
     if (!missing)
         return run.skipRest(Text::tr("Requires the sign-in"));
-    if (const auto driver = jdbcVerdict(run, input, *missing))
+    if (const auto driver = testWithJdbcDriver(run, input, *missing))
         reportResult(run, u"driver"_s, *driver);
     run.skipRest(Text::tr("Requires Java, and the JDBC driver in the plan"));
 }
