@@ -489,11 +489,12 @@ private slots:
         const ProbeRun run(
             {}, 60s, [](const ProbeReport &) {}, [&clock] { return clock.hasExpired(500); });
         const SqlSession session{u"postgres"_s, u"das"_s, u"x"_s, {u"SELECT 1"_s}};
-        const Result<SqlReply> reply = askBySql(
+        const Result<SqlReply> reply = runSqlSessions(
             run, {u"QPSQL"_s, u"127.0.0.1"_s, server.port(), u"sslmode=disable"_s, {session}});
         QCOMPARE_LT(clock.elapsed(), 1500);
         QVERIFY_OK(reply);
-        QVERIFY(reply->answers.first().error.isEmpty() && reply->answers.first().results.isEmpty());
+        QVERIFY(reply->sessionResults.first().error.isEmpty() &&
+                reply->sessionResults.first().results.isEmpty());
     }
 
     /// No server of Microsoft's was at hand: only that one that fails ends in time.
@@ -524,7 +525,7 @@ private slots:
     {
         const ProbeRun run({}, 10s, [](const ProbeReport &) {});
         const Result<SqlReply> reply =
-            askBySql(run, {u"QNOSUCH"_s, u"127.0.0.1"_s, 1, {}, {SqlSession()}});
+            runSqlSessions(run, {u"QNOSUCH"_s, u"127.0.0.1"_s, 1, {}, {SqlSession()}});
         QVERIFY_OK(reply);
         QVERIFY(!reply->hasDriver);
     }

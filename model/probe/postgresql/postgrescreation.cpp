@@ -26,24 +26,25 @@ QString creationStatementQuery(const DatabaseConnection &server,
 /// Runs one SQL session. Fails only if the helper program or the driver is unavailable. If a
 /// statement fails, the returned value has a user-facing error and the results of the earlier
 /// statements.
-Result<SqlAnswer> runPostgresSession(const ProbeRun &run, const DatabaseConnection &server,
-                                     const PostgresHandshake &handshake, const SqlSession &session)
+Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseConnection &server,
+                                            const PostgresHandshake &handshake,
+                                            const SqlSession &session)
 {
     const auto reply = runPostgresSessions(run, server, handshake, {session});
     if (!reply)
         return tl::unexpected(reply.error());
     if (!reply->hasDriver)
         return fail(Text::tr("This requires the package %1").arg(kPostgresPackage));
-    SqlAnswer answer = reply->answers.first();
-    if (const auto fault = postgresSessionFault(run, server, session, answer))
-        answer.error = failWithFault(*fault).value().message;
-    return answer;
+    SqlSessionResult outcome = reply->sessionResults.first();
+    if (const auto fault = postgresSessionFault(run, server, session, outcome))
+        outcome.error = failWithFault(*fault).value().message;
+    return outcome;
 }
 
-/// Returns `answer`, or fails with its error if the session did not complete.
-Result<SqlAnswer> requireSuccess(const SqlAnswer &answer)
+/// Returns `outcome`, or fails with its error if the session did not complete.
+Result<SqlSessionResult> requireSuccess(const SqlSessionResult &outcome)
 {
-    return answer.error.isEmpty() ? Result<SqlAnswer>(answer) : fail(answer.error);
+    return outcome.error.isEmpty() ? Result<SqlSessionResult>(outcome) : fail(outcome.error);
 }
 
 } // namespace
@@ -60,7 +61,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QString
     SqlSession session{handshake->database, server.user, connectionPassword(input), {}};
     for (const PlannedDatabase &database : planned)
         session.statements.append(creationStatementQuery(server, datasources, database.name));
-    const Result<SqlAnswer> creationStatements =
+    const Result<SqlSessionResult> creationStatements =
         runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
     if (!creationStatements)
         return tl::unexpected(creationStatements.error());
@@ -80,7 +81,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QString
     // Each CREATE DATABASE gets a full time budget, because a busy server first flushes its data to
     // disk.
     const ProbeRun extendedRun = run.part(run.budget() * missingNames.size());
-    const Result<SqlAnswer> creationResult =
+    const Result<SqlSessionResult> creationResult =
         runPostgresSession(extendedRun, server, *handshake, session);
     if (!creationResult)
         return tl::unexpected(creationResult.error());
@@ -99,11 +100,11 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
         return failWithFault(handshake.error().fault);
     SqlSession session{
         datasource.database, datasource.user, datasource.password, {schemaInfoQuery(datasource)}};
-    const Result<SqlAnswer> answer =
+    const Result<SqlSessionResult> outcome =
         runPostgresSession(run, server, *handshake, session).and_then(requireSuccess);
-    if (!answer)
-        return tl::unexpected(answer.error());
-    const std::optional<PostgresSchema> schema = parseSchemaInfo(*answer);
+    if (!outcome)
+        return tl::unexpected(outcome.error());
+    const std::optional<PostgresSchema> schema = parseSchemaInfo(*outcome);
     if (!schema || !schema->exists || !schema->canCreateTables)
         return fail(Text::tr("%1 has no schema there for the tables").arg(datasource.user));
     if (schema->tableCount > 0)
@@ -118,7 +119,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
         QStringList{u"BEGIN"_s, setSearchPath} + *script + QStringList{u"COMMIT"_s};
     return runPostgresSession(run, server, *handshake, session)
         .and_then(requireSuccess)
-        .map([](const SqlAnswer &) { return true; });
+        .map([](const SqlSessionResult &) { return true; });
 }
 
 } // namespace das

@@ -105,10 +105,11 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     }
     for (qsizetype i = 0; i < signIns.sessions.size(); ++i) {
         const SqlSession &session = signIns.sessions[i];
-        if (const auto fault = postgresSessionFault(run, connection, session, reply->answers[i]))
+        if (const auto fault =
+                postgresSessionFault(run, connection, session, reply->sessionResults[i]))
             signIns.failures.append(*fault);
         else
-            parseServerInfo(server, session.user, reply->answers[i]);
+            parseServerInfo(server, session.user, reply->sessionResults[i]);
     }
     const QStringList users = server.users.keys();
     const ProbeFault fault =
@@ -141,11 +142,11 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
         return;
     const auto reply = runPostgresSessions(run, input.plan.connection(), handshake, sessions);
     for (qsizetype i = 0; i < inspected.size(); ++i) {
-        const SqlAnswer answer =
-            reply ? reply->answers[i] : SqlAnswer{{}, reply.error().text(), {}};
-        inspected[i]->schemaState = parseSchemaInfo(answer);
+        const SqlSessionResult outcome =
+            reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
+        inspected[i]->schemaState = parseSchemaInfo(outcome);
         inspected[i]->fault =
-            postgresSessionFault(run, input.plan.connection(), sessions[i], answer)
+            postgresSessionFault(run, input.plan.connection(), sessions[i], outcome)
                 .value_or(ProbeFault());
     }
 }

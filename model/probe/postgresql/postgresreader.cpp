@@ -45,18 +45,19 @@ Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnecti
                                      const QList<SqlSession> &sessions)
 {
     const std::unique_ptr<Relay> relay = postgresRelay(handshake, server.port);
-    return askBySql(run, {u"QPSQL"_s, u"127.0.0.1"_s, relay->port(),
-                          u"gssencmode=disable;sslmode=disable"_s, sessions});
+    return runSqlSessions(run, {u"QPSQL"_s, u"127.0.0.1"_s, relay->port(),
+                                u"gssencmode=disable;sslmode=disable"_s, sessions});
 }
 
 std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
                                                const DatabaseConnection &server,
-                                               const SqlSession &session, const SqlAnswer &answer)
+                                               const SqlSession &session,
+                                               const SqlSessionResult &outcome)
 {
-    if (!answer.error.isEmpty())
-        return postgresFault(run.quoted(extractServerMessage(answer.error)), answer.code,
+    if (!outcome.error.isEmpty())
+        return postgresFault(run.quoted(extractServerMessage(outcome.error)), outcome.code,
                              {session.user, databaseTarget(server)});
-    if (answer.results.size() == session.statements.size())
+    if (outcome.results.size() == session.statements.size())
         return std::nullopt;
     if (run.isCancelled())
         return ProbeFault{Text::tr("Stopped")};
@@ -89,10 +90,10 @@ QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources)
             postgresLiteralList(names), postgresLiteralList(lowerNames + QStringList(QString())))};
 }
 
-void parseServerInfo(PostgresServer &server, const QString &user, const SqlAnswer &answer)
+void parseServerInfo(PostgresServer &server, const QString &user, const SqlSessionResult &outcome)
 {
-    const QStringList settings = answer.results.value(0).value(0);
-    const QStringList role = answer.results.value(1).value(0);
+    const QStringList settings = outcome.results.value(0).value(0);
+    const QStringList role = outcome.results.value(1).value(0);
     server.version = settings.value(0).section(u' ', 0, 0);
     server.versionNumber = settings.value(1).toInt();
     server.isWritable = isTrue(settings.value(2));
@@ -100,7 +101,7 @@ void parseServerInfo(PostgresServer &server, const QString &user, const SqlAnswe
     // The number of backends includes the connection of this test.
     server.otherConnections = settings.value(4).toInt() - 1;
     server.users.insert(user, {role.value(0).toInt(), isTrue(role.value(1))});
-    for (const QStringList &row : answer.results.value(2))
+    for (const QStringList &row : outcome.results.value(2))
         server.databases.insert(row.value(0), {row.value(1), row.value(2), row.value(3).toInt()});
 }
 
@@ -124,11 +125,11 @@ QString schemaInfoQuery(const PlannedDatasource &datasource)
            u" AS name) s LEFT JOIN pg_namespace n ON n.nspname = s.name"_s;
 }
 
-std::optional<PostgresSchema> parseSchemaInfo(const SqlAnswer &answer)
+std::optional<PostgresSchema> parseSchemaInfo(const SqlSessionResult &outcome)
 {
-    if (answer.results.value(0).isEmpty())
+    if (outcome.results.value(0).isEmpty())
         return std::nullopt;
-    const QStringList row = answer.results[0].first();
+    const QStringList row = outcome.results[0].first();
     return PostgresSchema{row.value(0), isTrue(row.value(1)), isTrue(row.value(2)),
                           row.value(3).toInt(), row.value(4).toInt()};
 }

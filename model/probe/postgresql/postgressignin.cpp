@@ -125,12 +125,12 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
 {
     if (postgresTlsMode(server.urlOptions).use == TlsMode::Use::Never)
         return {};
-    const QByteArray answer = socket.write(tlsRequest()) ? socket.read(1) : QByteArray();
+    const QByteArray response = socket.write(tlsRequest()) ? socket.read(1) : QByteArray();
     if (socket.failure() != SocketFailure::None)
         return handshakeFailure(kServerCheck, socket.fault(server.type->title));
-    if (answer != "S" && answer != "N")
-        return notPostgresError(socket, server, answer, run);
-    handshake.offersTls = answer == "S";
+    if (response != "S" && response != "N")
+        return notPostgresError(socket, server, response, run);
+    handshake.offersTls = response == "S";
     if (!handshake.offersTls && postgresTlsMode(server.urlOptions).use == TlsMode::Use::Always)
         return handshakeFailure(
             kTlsCheck,
@@ -157,16 +157,16 @@ PostgresHandshakeResult requestGreeting(ProbeRun &run, const DatabaseConnection 
     handshake.address = socket.address();
     if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
         return tl::unexpected(tlsResult.error());
-    QByteArray answer = socket.write(startupPacket(user, database))
-                            ? socket.read(kPostgresHeaderSize)
-                            : QByteArray();
-    if (const qsizetype length = postgresBodyLength(answer); length > 0)
-        answer += socket.read(length);
+    QByteArray response = socket.write(startupPacket(user, database))
+                              ? socket.read(kPostgresHeaderSize)
+                              : QByteArray();
+    if (const qsizetype length = postgresBodyLength(response); length > 0)
+        response += socket.read(length);
     if (socket.failure() != SocketFailure::None)
         return handshakeFailure(kServerCheck, socket.fault(server.type->title));
-    const Result<PostgresGreeting> greeting = parsePostgresGreeting(answer);
+    const Result<PostgresGreeting> greeting = parsePostgresGreeting(response);
     if (!greeting)
-        return notPostgresError(socket, server, answer, run);
+        return notPostgresError(socket, server, response, run);
     handshake.greeting = *greeting;
     handshake.authMethods.insert(user, greeting->authMethod);
     return handshake;
@@ -195,12 +195,12 @@ qsizetype postgresBodyLength(const QByteArray &header)
     return length >= 4 && length <= kMaxGreetingBytes ? qsizetype(length) - 4 : -1;
 }
 
-Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &answer)
+Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response)
 {
-    const QByteArray body = answer.mid(kPostgresHeaderSize);
-    if (postgresBodyLength(answer) != body.size())
+    const QByteArray body = response.mid(kPostgresHeaderSize);
+    if (postgresBodyLength(response) != body.size())
         return fail(u"no first answer of a PostgreSQL server"_s);
-    if (answer.front() == 'E')
+    if (response.front() == 'E')
         return parseErrorResponse(body);
     if (body.size() < 4)
         return fail(u"a sign-in of no kind"_s);

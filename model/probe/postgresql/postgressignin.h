@@ -41,7 +41,7 @@ inline constexpr qsizetype kPostgresHeaderSize = 5;
 qsizetype postgresBodyLength(const QByteArray &header);
 /// Parses the server's response to a startup packet, including the header. Fails if it is neither a
 /// PostgreSQL authentication request nor an error response.
-Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &answer);
+Result<PostgresGreeting> parsePostgresGreeting(const QByteArray &response);
 
 /// The result of the first contact with a PostgreSQL server, before any password was sent.
 struct PostgresHandshake {

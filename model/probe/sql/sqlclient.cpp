@@ -10,7 +10,7 @@ namespace das {
 
 namespace {
 
-QByteArray lineOf(const SqlRequest &request)
+QByteArray encodeSqlRequest(const SqlRequest &request)
 {
     QJsonArray sessions;
     for (const SqlSession &session : request.sessions)
@@ -27,9 +27,10 @@ QByteArray lineOf(const SqlRequest &request)
     return QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n';
 }
 
-/// Nothing of this desktop's user may change what is tried: no password file, no certificate, no
-/// service. Messages come in English, by which they are known.
-QProcessEnvironment plainEnvironment()
+/// Returns an environment in which the desktop user's password files, certificates and PostgreSQL
+/// settings cannot affect the test. It selects English, because errors are recognised by their
+/// text.
+QProcessEnvironment isolatedEnvironment()
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const QString &name : environment.keys()) {
@@ -42,35 +43,37 @@ QProcessEnvironment plainEnvironment()
     return environment;
 }
 
-void take(const QJsonObject &line, SqlReply &reply)
+void addReplyLine(const QJsonObject &line, SqlReply &reply)
 {
     if (line.contains(u"noDriver"_s))
         reply.hasDriver = false;
-    const qsizetype number = line[u"session"_s].toInt(-1);
-    if (number < 0 || number >= reply.answers.size())
+    const qsizetype sessionIndex = line[u"session"_s].toInt(-1);
+    if (sessionIndex < 0 || sessionIndex >= reply.sessionResults.size())
         return;
-    SqlAnswer &answer = reply.answers[number];
+    SqlSessionResult &outcome = reply.sessionResults[sessionIndex];
     if (line.contains(u"error"_s)) {
-        answer.error = line[u"error"_s].toString();
-        answer.code = line[u"code"_s].toString();
+        outcome.error = line[u"error"_s].toString();
+        outcome.code = line[u"code"_s].toString();
         return;
     }
     QList<QStringList> rows;
     for (const auto &row : line[u"rows"_s].toArray())
         rows.append(QVariant(row.toArray().toVariantList()).toStringList());
-    answer.results.append(rows);
+    outcome.results.append(rows);
 }
 
 } // namespace
 
-Result<SqlReply> askBySql(const ProbeRun &run, const SqlRequest &request)
+Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request)
 {
     SqlReply reply;
-    reply.answers.resize(request.sessions.size());
-    return askProgram(run, {helperPath(u"das-sql"_s), {}, lineOf(request), plainEnvironment()},
-                      [&reply](const QByteArray &line) {
-                          take(QJsonDocument::fromJson(line).object(), reply);
-                      })
+    reply.sessionResults.resize(request.sessions.size());
+    return askProgram(
+               run,
+               {helperPath(u"das-sql"_s), {}, encodeSqlRequest(request), isolatedEnvironment()},
+               [&reply](const QByteArray &line) {
+                   addReplyLine(QJsonDocument::fromJson(line).object(), reply);
+               })
         .map([&reply] { return reply; });
 }
 

@@ -1,11 +1,15 @@
 #pragma once
 
+/// \file
+/// Runs SQL statements through Qt SQL in the helper program das-sql, which can be killed when a
+/// driver blocks. The PostgreSQL and SQL Server code uses it.
+
 #include "probe/probe.h"
 #include "support/result.h"
 
 namespace das {
 
-/// An account in a database, and what it asks there.
+/// The credentials for one database connection, and the SQL statements to run on it.
 struct SqlSession {
     QString database;
     QString user;
@@ -13,28 +17,39 @@ struct SqlSession {
     QStringList statements;
 };
 
+/// The database server and the sessions that das-sql runs on it.
 struct SqlRequest {
-    QString driver; ///< of Qt: "QPSQL"
-    QString host;   ///< an address
+    /// The name of the Qt SQL driver, such as "QPSQL".
+    QString driver;
+    /// The IP address of the database server.
+    QString host;
     int port = 0;
-    QString options; ///< "key=value;key=value", as the driver takes them
+    /// The connect options of the Qt SQL driver, in the form "key=value;key=value".
+    QString options;
     QList<SqlSession> sessions;
 };
 
-/// What became of a session. With neither an error nor a result for each statement: no answer came
-/// in time.
-struct SqlAnswer {
-    QList<QList<QStringList>> results; ///< the rows of each statement that was run
-    QString error;                     ///< of the sign-in, or of the statement after these
-    QString code;                      ///< the server's, where the driver tells it
+/// The outcome of one SqlSession. If there is no error but fewer results than statements, the
+/// session timed out or was cancelled.
+struct SqlSessionResult {
+    /// The result rows of each statement that succeeded, in the order of the statements.
+    QList<QList<QStringList>> results;
+    /// The error message of the sign-in or of the first failed statement. Empty if none failed.
+    QString error;
+    /// The server's error code or SQL state, if the driver provides it.
+    QString code;
 };
 
 struct SqlReply {
+    /// False if the requested Qt SQL driver is not installed.
     bool hasDriver = true;
-    QList<SqlAnswer> answers; ///< one for each session
+    /// The outcome of each session, in the order of SqlRequest::sessions.
+    QList<SqlSessionResult> sessionResults;
 };
 
-/// Asks in a program of its own (sqlmain.cpp), which ends with the run at the latest.
-Result<SqlReply> askBySql(const ProbeRun &run, const SqlRequest &request);
+/// Runs the sessions of `request` in das-sql, which is killed when the time budget of `run`
+/// expires. Fails if das-sql cannot be started or exits with an error; SQL errors are part of the
+/// reply.
+Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request);
 
 } // namespace das

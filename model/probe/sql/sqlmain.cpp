@@ -1,10 +1,10 @@
-// das-sql: sessions by Qt SQL. Its drivers block where nothing can end them, so this is a program
-// of its own, which sqlclient.h asks and ends.
+// das-sql runs database sessions with Qt SQL on behalf of sqlclient.h. It is a separate program
+// because a blocked Qt SQL driver can only be stopped by killing the process.
 //
-// Reads one line of JSON: `driver`, `host`, `port`, `options`, and `sessions` {database, user,
-// password, statements}. Opens some sessions side by side, and runs the statements of each up to
-// the first that fails. Writes a line of JSON for each statement {session, rows}, for a failure
-// {session, error, code}, and where the driver is not installed {noDriver}.
+// The input is one line of JSON with `driver`, `host`, `port`, `options` and `sessions`; each
+// session is {database, user, password, statements}. Several sessions run in parallel, each until
+// its first failing statement. The output is one line of JSON per statement {session, rows} or per
+// failure {session, error, code}, or {noDriver} if the driver is not installed.
 
 #include "support/literals.h"
 
@@ -29,12 +29,12 @@ namespace das {
 
 namespace {
 
-/// Few enough for an account that may hold few.
-constexpr int kAtOnce = 4;
-/// More than this is no answer to any of our questions.
+/// The number of parallel sessions is small because database users may have a low connection limit.
+constexpr int kMaxParallelSessions = 4;
+/// The maximum number of rows read per statement. No query of DAS Setup needs more.
 constexpr qsizetype kMaxRows = 10'000;
 
-QJsonArray rowsOf(QSqlQuery &query)
+QJsonArray fetchRows(QSqlQuery &query)
 {
     QJsonArray rows;
     while (rows.size() < kMaxRows && query.next()) {
@@ -46,30 +46,30 @@ QJsonArray rowsOf(QSqlQuery &query)
     return rows;
 }
 
-QJsonObject failure(const QSqlError &error)
+QJsonObject errorToJson(const QSqlError &error)
 {
     return {{u"error"_s, error.databaseText().isEmpty() ? error.text() : error.databaseText()},
             {u"code"_s, error.nativeErrorCode()}};
 }
 
 void runSession(QSqlDatabase &database, const QJsonObject &session,
-                const std::function<void(QJsonObject)> &answer)
+                const std::function<void(QJsonObject)> &writeResult)
 {
     if (!database.open())
-        return answer(failure(database.lastError()));
+        return writeResult(errorToJson(database.lastError()));
     for (const QJsonValueRef statement : session[u"statements"_s].toArray()) {
         QSqlQuery query(database);
         query.setForwardOnly(true);
         if (!query.exec(statement.toString()))
-            return answer(failure(query.lastError()));
-        answer({{u"rows"_s, rowsOf(query)}});
+            return writeResult(errorToJson(query.lastError()));
+        writeResult({{u"rows"_s, fetchRows(query)}});
     }
 }
 
-void answer(const QJsonObject &line)
+void writeJsonLine(const QJsonObject &line)
 {
-    static std::mutex oneByOne;
-    const std::lock_guard lock(oneByOne);
+    static std::mutex outputMutex;
+    const std::lock_guard lock(outputMutex);
     std::cout << QJsonDocument(line).toJson(QJsonDocument::Compact).toStdString() << std::endl;
 }
 
@@ -77,27 +77,27 @@ void runSessions(const QJsonObject &request)
 {
     const QString driver = request[u"driver"_s].toString();
     if (!QSqlDatabase::isDriverAvailable(driver))
-        return answer({{u"noDriver"_s, true}});
+        return writeJsonLine({{u"noDriver"_s, true}});
     const QJsonArray sessions = request[u"sessions"_s].toArray();
     QThreadPool pool;
-    pool.setMaxThreadCount(kAtOnce);
-    for (int number = 0; number < sessions.size(); ++number) {
-        pool.start([&request, driver, number, session = sessions[number].toObject()] {
-            const QString name = QString::number(number);
+    pool.setMaxThreadCount(kMaxParallelSessions);
+    for (int sessionIndex = 0; sessionIndex < sessions.size(); ++sessionIndex) {
+        pool.start([&request, driver, sessionIndex, session = sessions[sessionIndex].toObject()] {
+            const QString connectionName = QString::number(sessionIndex);
             {
-                QSqlDatabase database = QSqlDatabase::addDatabase(driver, name);
+                QSqlDatabase database = QSqlDatabase::addDatabase(driver, connectionName);
                 database.setHostName(request[u"host"_s].toString());
                 database.setPort(request[u"port"_s].toInt(-1));
                 database.setConnectOptions(request[u"options"_s].toString());
                 database.setDatabaseName(session[u"database"_s].toString());
                 database.setUserName(session[u"user"_s].toString());
                 database.setPassword(session[u"password"_s].toString());
-                runSession(database, session, [number](QJsonObject line) {
-                    line.insert(u"session"_s, number);
-                    answer(line);
+                runSession(database, session, [sessionIndex](QJsonObject line) {
+                    line.insert(u"session"_s, sessionIndex);
+                    writeJsonLine(line);
                 });
             }
-            QSqlDatabase::removeDatabase(name);
+            QSqlDatabase::removeDatabase(connectionName);
         });
     }
 }
@@ -111,7 +111,8 @@ int main(int argc, char *argv[])
     const QCoreApplication application(argc, argv);
     std::string request;
     std::getline(std::cin, request);
-    // The end of the input means that whoever asked is gone; a driver that hangs would not notice.
+    // This thread exits the program when the parent process closes standard input, even if a driver
+    // is blocked.
     std::thread([] {
         char byte = 0;
         while (::read(STDIN_FILENO, &byte, 1) > 0)
@@ -119,5 +120,6 @@ int main(int argc, char *argv[])
         ::_exit(1);
     }).detach();
     das::runSessions(QJsonDocument::fromJson(QByteArray::fromStdString(request)).object());
-    ::_exit(0); // at once, whatever the libraries of drivers have left to do
+    // _exit() skips the exit handlers of the driver libraries, which could block.
+    ::_exit(0);
 }

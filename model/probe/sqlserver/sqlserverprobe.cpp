@@ -51,17 +51,17 @@ Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, i
     for (const PlannedDatasource &datasource : datasources)
         request.sessions.append(
             {odbcConnectionString(odbcDriver(), address, port, datasource), {}, {}, {query}});
-    return askBySql(run, request);
+    return runSqlSessions(run, request);
 }
 
 /// Returns the user-facing description of an ODBC session that failed or timed out.
 ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInContext,
-                            const SqlAnswer &answer)
+                            const SqlSessionResult &outcome)
 {
-    const QString serverMessage = run.quoted(answer.error);
+    const QString serverMessage = run.quoted(outcome.error);
     if (serverMessage.isEmpty())
         return slowServerFault(signInContext.target, run);
-    if (answer.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
+    if (outcome.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))
         return {formatFaultText(
                     QT_TRANSLATE_NOOP("das", "Access denied for %1 on %2: wrong user or password"),
                     serverMessage, signInContext),
@@ -74,11 +74,12 @@ ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInCont
 /// Returns the reason why the user of a datasource cannot create tables. The summary is empty if
 /// the user can.
 ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
-                                const PlannedDatasource &datasource, const SqlAnswer &answer)
+                                const PlannedDatasource &datasource,
+                                const SqlSessionResult &outcome)
 {
-    if (answer.results.isEmpty())
-        return odbcSessionFault(run, {datasource.user, target}, answer);
-    if (answer.results.first().value(0).value(0) == "1"_L1)
+    if (outcome.results.isEmpty())
+        return odbcSessionFault(run, {datasource.user, target}, outcome);
+    if (outcome.results.first().value(0).value(0) == "1"_L1)
         return {};
     return {Text::tr("%1 cannot create tables in %2").arg(datasource.user, datasource.database),
             Text::tr("Add this user to db_owner there")};
@@ -102,13 +103,13 @@ QStringList reportDatabasesAndPrivileges(ProbeRun &run, const ProbeInput &input,
                          "(SELECT COUNT(*) FROM sys.tables)"_s);
     ProbeFault fault{reply ? QString() : reply.error().text(), {}};
     for (qsizetype i = 0; reply && i < datasources.size(); ++i) {
-        const SqlAnswer &answer = reply->answers[i];
-        if (!answer.results.isEmpty())
+        const SqlSessionResult &outcome = reply->sessionResults[i];
+        if (!outcome.results.isEmpty())
             found.tableCounts.insert(datasources[i].database,
-                                     answer.results.first().value(0).value(1).toInt());
+                                     outcome.results.first().value(0).value(1).toInt());
         if (fault.summary.isEmpty())
             fault = findCreateTableFault(run, databaseTarget(input.plan.connection()),
-                                         datasources[i], answer);
+                                         datasources[i], outcome);
     }
     const CheckResult databases = checkDatabasesExist(input, found);
     reportResult(run, u"databases"_s, databases);
@@ -138,16 +139,16 @@ std::optional<QStringList> testWithOdbc(ProbeRun &run, const ProbeInput &input,
                          : reply.error().text());
         return QStringList();
     }
-    const SqlAnswer &answer = reply->answers.first();
-    if (answer.results.isEmpty()) {
+    const SqlSessionResult &outcome = reply->sessionResults.first();
+    if (outcome.results.isEmpty()) {
         const ProbeFault fault =
-            odbcSessionFault(run, {server.user, databaseTarget(server)}, answer);
+            odbcSessionFault(run, {server.user, databaseTarget(server)}, outcome);
         run.report(kSignInCheck, ProbeStatus::Failed, fault.summary, fault.hint);
         return std::nullopt;
     }
     run.report(kSignInCheck, ProbeStatus::Passed, Text::tr("%1 signed in").arg(server.user));
     QStringList existingNames;
-    for (const QStringList &row : answer.results.first())
+    for (const QStringList &row : outcome.results.first())
         existingNames.append(row.value(0));
     return reportDatabasesAndPrivileges(run, input, address, existingNames);
 }
