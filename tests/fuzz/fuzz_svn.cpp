@@ -11,10 +11,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const QByteArray bytes = fuzz::bytesOf(data, size);
     isSvnGreeting(bytes);
     if (const std::optional<HttpHead> head = parseHttpHead(bytes)) {
-        svnVersionIn(head->server);
+        extractSvnVersion(head->server);
         parseHttpDate(head->date);
     }
-    if (const auto target = svnTarget(QString::fromUtf8(bytes))) {
+    if (const auto target = parseSvnUrl(QString::fromUtf8(bytes))) {
         fuzz::require(target->port > 0 && target->port <= 65535, u"a URL has a port"_s);
         fuzz::require(!target->host.isEmpty(), u"a URL has a host"_s);
         const QByteArray handshake = httpOptionsRequest(*target);

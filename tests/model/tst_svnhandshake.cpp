@@ -30,7 +30,7 @@ private slots:
     {
         QFETCH(const QString, url);
         QFETCH(const SvnTarget, expected);
-        const auto target = svnTarget(url);
+        const auto target = parseSvnUrl(url);
         QVERIFY(target.has_value());
         QCOMPARE(target->scheme, expected.scheme);
         QCOMPARE(target->host, expected.host);
@@ -40,7 +40,7 @@ private slots:
 
     void a_url_with_port_0_is_refused()
     {
-        const auto target = svnTarget(u"svn://h:0/r"_s);
+        const auto target = parseSvnUrl(u"svn://h:0/r"_s);
         QVERIFY(!target);
         QCOMPARE(target.error().summary, u"The repository URL has the port 0"_s);
     }
@@ -86,15 +86,15 @@ private slots:
         const HttpHead head = parseHttpHead(bytes).value_or(HttpHead());
         QTEST(head.status, "status");
         QTEST(head.server, "server");
-        QTEST(svnVersionIn(head.server), "version");
+        QTEST(extractSvnVersion(head.server), "version");
     }
 
     void knocks_are_whole_messages()
     {
-        const QByteArray http = httpOptionsRequest(*svnTarget(u"http://h:81/svn/a%20b"_s));
+        const QByteArray http = httpOptionsRequest(*parseSvnUrl(u"http://h:81/svn/a%20b"_s));
         QVERIFY(http.startsWith("OPTIONS /svn/a%20b HTTP/1.1\r\nHost: h:81\r\n"));
         QVERIFY(http.endsWith("\r\n\r\n"));
-        QVERIFY(httpOptionsRequest(*svnTarget(u"http://h"_s)).startsWith("OPTIONS / "));
+        QVERIFY(httpOptionsRequest(*parseSvnUrl(u"http://h"_s)).startsWith("OPTIONS / "));
         const QByteArray tls = tlsClientHello();
         QCOMPARE(int(uchar(tls[3]) << 8 | uchar(tls[4])), int(tls.size()) - 5);
         QCOMPARE(int(uchar(tls[7]) << 8 | uchar(tls[8])), int(tls.size()) - 9);

@@ -12,47 +12,48 @@ namespace das {
 
 namespace {
 
-svn_error_t *firstPassword(void **credentials, void **iteration, void *baton, apr_hash_t *,
-                           const char *, apr_pool_t *pool)
+svn_error_t *providePassword(void **credentials, void **iteration, void *baton, apr_hash_t *,
+                             const char *, apr_pool_t *pool)
 {
-    auto &signIn = *static_cast<SvnSignIn *>(baton);
-    signIn.wasAsked = true;
+    auto &authState = *static_cast<SvnAuthState *>(baton);
+    authState.wereCredentialsRequested = true;
     *iteration = baton;
     *credentials = nullptr;
-    if (signIn.user.isEmpty())
+    if (authState.user.isEmpty())
         return SVN_NO_ERROR;
-    auto *simple =
+    auto *simpleCredentials =
         static_cast<svn_auth_cred_simple_t *>(apr_pcalloc(pool, sizeof(svn_auth_cred_simple_t)));
-    simple->username = signIn.user.constData();
-    simple->password = signIn.password.constData();
-    simple->may_save = FALSE;
-    *credentials = simple;
+    simpleCredentials->username = authState.user.constData();
+    simpleCredentials->password = authState.password.constData();
+    simpleCredentials->may_save = FALSE;
+    *credentials = simpleCredentials;
     return SVN_NO_ERROR;
 }
 
-/// Asked for only where the first ones were not accepted.
-svn_error_t *nextPassword(void **credentials, void *, void *baton, apr_hash_t *, const char *,
-                          apr_pool_t *)
+/// Records that the server rejected the password. libsvn calls this only after the first
+/// credentials have failed.
+svn_error_t *recordPasswordRejection(void **credentials, void *, void *baton, apr_hash_t *,
+                                     const char *, apr_pool_t *)
 {
-    auto &signIn = *static_cast<SvnSignIn *>(baton);
-    signIn.wasRejected = !signIn.user.isEmpty();
+    auto &authState = *static_cast<SvnAuthState *>(baton);
+    authState.wasRejected = !authState.user.isEmpty();
     *credentials = nullptr;
     return SVN_NO_ERROR;
 }
 
-QStringList failuresIn(apr_uint32_t bits)
+QStringList describeCertificateFailures(apr_uint32_t bits)
 {
-    QStringList words;
-    const auto add = [&](apr_uint32_t bit, const QString &text) {
+    QStringList descriptions;
+    const auto addIfSet = [&](apr_uint32_t bit, const QString &text) {
         if ((bits & bit) != 0)
-            words.append(text);
+            descriptions.append(text);
     };
-    add(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
-    add(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
-    add(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
-    add(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
-    add(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
-    return words;
+    addIfSet(SVN_AUTH_SSL_UNKNOWNCA, Text::tr("this computer does not trust its issuer"));
+    addIfSet(SVN_AUTH_SSL_CNMISMATCH, Text::tr("it was issued for another host name"));
+    addIfSet(SVN_AUTH_SSL_EXPIRED, Text::tr("it has expired"));
+    addIfSet(SVN_AUTH_SSL_NOTYETVALID, Text::tr("it is not valid yet"));
+    addIfSet(SVN_AUTH_SSL_OTHER, Text::tr("it cannot be verified"));
+    return descriptions;
 }
 
 QString fingerprint(const QByteArray &der, QCryptographicHash::Algorithm algorithm)
@@ -60,7 +61,7 @@ QString fingerprint(const QByteArray &der, QCryptographicHash::Algorithm algorit
     return QString::fromLatin1(QCryptographicHash::hash(der, algorithm).toHex(':').toUpper());
 }
 
-SvnCertificate certificateOf(const svn_auth_ssl_server_cert_info_t &info, apr_uint32_t failures)
+SvnCertificate toSvnCertificate(const svn_auth_ssl_server_cert_info_t &info, apr_uint32_t failures)
 {
     const QByteArray der = QByteArray::fromBase64(info.ascii_cert);
     const QSslCertificate parsed(der, QSsl::Der);
@@ -71,39 +72,40 @@ SvnCertificate certificateOf(const svn_auth_ssl_server_cert_info_t &info, apr_ui
             QString::fromUtf8(info.valid_until),
             fingerprint(der, QCryptographicHash::Sha256),
             fingerprint(der, QCryptographicHash::Sha1),
-            failuresIn(failures)};
+            describeCertificateFailures(failures)};
 }
 
-/// Keeps what is wrong with the certificate, and does not trust it.
-svn_error_t *firstTrust(void **credentials, void **iteration, void *baton, apr_hash_t *parameters,
-                        const char *, apr_pool_t *)
+/// Records why the server's certificate failed verification, and refuses to trust it.
+svn_error_t *rejectUntrustedCertificate(void **credentials, void **iteration, void *baton,
+                                        apr_hash_t *parameters, const char *, apr_pool_t *)
 {
-    auto &signIn = *static_cast<SvnSignIn *>(baton);
+    auto &authState = *static_cast<SvnAuthState *>(baton);
     const auto *info = static_cast<const svn_auth_ssl_server_cert_info_t *>(
         svn_hash_gets(parameters, SVN_AUTH_PARAM_SSL_SERVER_CERT_INFO));
     const auto *failures = static_cast<const apr_uint32_t *>(
         svn_hash_gets(parameters, SVN_AUTH_PARAM_SSL_SERVER_FAILURES));
     if (info != nullptr && failures != nullptr)
-        signIn.untrusted = certificateOf(*info, *failures);
+        authState.untrustedCertificate = toSvnCertificate(*info, *failures);
     *iteration = nullptr;
     *credentials = nullptr;
     return SVN_NO_ERROR;
 }
 
-constexpr svn_auth_provider_t kPasswords{SVN_AUTH_CRED_SIMPLE, firstPassword, nextPassword,
-                                         nullptr};
-constexpr svn_auth_provider_t kTrust{SVN_AUTH_CRED_SSL_SERVER_TRUST, firstTrust, nullptr, nullptr};
+constexpr svn_auth_provider_t kPasswordProvider{SVN_AUTH_CRED_SIMPLE, providePassword,
+                                                recordPasswordRejection, nullptr};
+constexpr svn_auth_provider_t kServerTrustProvider{SVN_AUTH_CRED_SSL_SERVER_TRUST,
+                                                   rejectUntrustedCertificate, nullptr, nullptr};
 
 } // namespace
 
-svn_auth_baton_t *openSvnAuth(SvnSignIn &signIn, apr_pool_t *pool)
+svn_auth_baton_t *openSvnAuth(SvnAuthState &authState, apr_pool_t *pool)
 {
     apr_array_header_t *providers = apr_array_make(pool, 2, sizeof(svn_auth_provider_object_t *));
-    for (const svn_auth_provider_t *provider : {&kPasswords, &kTrust}) {
+    for (const svn_auth_provider_t *provider : {&kPasswordProvider, &kServerTrustProvider}) {
         auto *object = static_cast<svn_auth_provider_object_t *>(
             apr_pcalloc(pool, sizeof(svn_auth_provider_object_t)));
         object->vtable = provider;
-        object->provider_baton = &signIn;
+        object->provider_baton = &authState;
         *static_cast<svn_auth_provider_object_t **>(apr_array_push(providers)) = object;
     }
     svn_auth_baton_t *baton = nullptr;

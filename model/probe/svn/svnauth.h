@@ -8,28 +8,33 @@
 
 namespace das {
 
-/// A certificate that is not trusted.
+/// A server certificate that failed verification.
 struct SvnCertificate {
     QString subject;
     QString issuer;
     QString validFrom;
     QString validUntil;
-    QString sha256; ///< "AB:CD:..."
+    /// The SHA-256 fingerprint, in the form "AB:CD:...".
+    QString sha256;
     QString sha1;
-    QStringList failures; ///< what is wrong with it, in words
+    /// The translated reasons why the certificate is not trusted.
+    QStringList failures;
 };
 
-/// What the server asked for while signing in, and what came of it. libsvn holds a pointer to it.
-struct SvnSignIn {
-    QByteArray user; ///< empty: nobody signs in
+/// The credentials for a Subversion server, and what happened during authentication. The libsvn
+/// callbacks hold a pointer to this object and update it.
+struct SvnAuthState {
+    /// The user name in UTF-8. Empty for anonymous access.
+    QByteArray user;
     QByteArray password;
-    bool wasAsked = false;
+    bool wereCredentialsRequested = false;
     bool wasRejected = false;
-    std::optional<SvnCertificate> untrusted = {};
+    std::optional<SvnCertificate> untrustedCertificate = {};
 };
 
-/// An auth baton that knows `signIn` and nothing else: no store of passwords, no prompt, and no
-/// certificate that OpenSSL does not trust.
-svn_auth_baton_t *openSvnAuth(SvnSignIn &signIn, apr_pool_t *pool);
+/// Returns a libsvn auth baton that takes its credentials only from `authState`, which must outlive
+/// it. The baton never prompts, uses no password store and accepts no certificate that OpenSSL
+/// rejects.
+svn_auth_baton_t *openSvnAuth(SvnAuthState &authState, apr_pool_t *pool);
 
 } // namespace das

@@ -12,8 +12,8 @@ namespace {
 
 constexpr qsizetype kMaxSvnGreetingLength = 4096;
 constexpr qsizetype kMaxHeadLength = qsizetype(16) * 1024;
-/// Enough bytes to tell one protocol from another.
-constexpr qsizetype kSample = 60;
+/// The number of bytes that are read to identify an unexpected protocol.
+constexpr qsizetype kProtocolSampleBytes = 60;
 
 QString protocolOfScheme(const QString &scheme)
 {
@@ -22,25 +22,27 @@ QString protocolOfScheme(const QString &scheme)
     return scheme == "https"_L1 ? u"TLS"_s : u"HTTP"_s;
 }
 
-/// Reads the server's first answer into `bytes`; false where it begins as none of that scheme does.
-bool readFirstAnswer(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
+/// Reads the server's first response into `bytes`. Returns false if the response does not start as
+/// the URL's scheme requires.
+bool readFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray &bytes)
 {
     if (target.scheme == "https"_L1) {
         bytes = socket.write(tlsClientHello()) ? socket.read(2) : QByteArray();
-        return bytes == "\x16\x03" || bytes == "\x15\x03"; // the beginning says enough
+        // The first two bytes identify a TLS handshake record or a TLS alert.
+        return bytes == "\x16\x03" || bytes == "\x15\x03";
     }
     const bool isSvn = target.scheme == "svn"_L1;
-    const QByteArray beginning = isSvn ? "( success ( "_ba : "HTTP/"_ba;
+    const QByteArray expectedPrefix = isSvn ? "( success ( "_ba : "HTTP/"_ba;
     if (isSvn || socket.write(httpOptionsRequest(target)))
-        bytes = socket.read(beginning.size());
-    if (bytes != beginning)
+        bytes = socket.read(expectedPrefix.size());
+    if (bytes != expectedPrefix)
         return false;
     bytes += isSvn ? socket.readUntil(" ) ) ) ", kMaxSvnGreetingLength)
                    : socket.readUntil("\r\n\r\n", kMaxHeadLength);
     return true;
 }
 
-QString hintOfWrongProtocol(const SvnTarget &target, const QByteArray &bytes)
+QString wrongProtocolHint(const SvnTarget &target, const QByteArray &bytes)
 {
     if (target.scheme == "https"_L1 && bytes.startsWith("HTTP/"))
         return Text::tr("Use http:// for this port, or enter the https port");
@@ -51,42 +53,42 @@ QString hintOfWrongProtocol(const SvnTarget &target, const QByteArray &bytes)
     return Text::tr("Check scheme and port. svnserve usually has port 3690, web servers 80 or 443");
 }
 
-QString headerIn(const QString &head, QLatin1StringView name)
+QString httpHeaderValue(const QString &head, QLatin1StringView name)
 {
-    const QRegularExpression line(u"^%1:[ \\t]*([^\\r\\n]*)"_s.arg(name),
-                                  QRegularExpression::MultilineOption |
-                                      QRegularExpression::CaseInsensitiveOption);
-    return line.match(head).captured(1).trimmed();
+    const QRegularExpression headerPattern(u"^%1:[ \\t]*([^\\r\\n]*)"_s.arg(name),
+                                           QRegularExpression::MultilineOption |
+                                               QRegularExpression::CaseInsensitiveOption);
+    return headerPattern.match(head).captured(1).trimmed();
 }
 
 } // namespace
 
 bool isSvnGreeting(const QByteArray &bytes)
 {
-    static const QRegularExpression form(
+    static const QRegularExpression pattern(
         u"\\A\\( success \\( \\d{1,4} \\d{1,4} \\( [^()]*\\) \\( [^()]*\\) \\) \\) \\z"_s);
-    return form.match(QString::fromLatin1(bytes)).hasMatch();
+    return pattern.match(QString::fromLatin1(bytes)).hasMatch();
 }
 
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes)
 {
-    static const QRegularExpression form(u"\\AHTTP/1\\.[01] (\\d{3})\\b"_s);
+    static const QRegularExpression pattern(u"\\AHTTP/1\\.[01] (\\d{3})\\b"_s);
     const QString head = QString::fromLatin1(bytes);
-    const QRegularExpressionMatch match = form.match(head);
+    const QRegularExpressionMatch match = pattern.match(head);
     if (!match.hasMatch() || !head.contains(u"\r\n\r\n"_s))
         return {};
-    static const QRegularExpression readable(u"^WWW-Authenticate:.*\\bBasic\\b"_s,
-                                             QRegularExpression::MultilineOption |
-                                                 QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression basicAuthPattern(u"^WWW-Authenticate:.*\\bBasic\\b"_s,
+                                                     QRegularExpression::MultilineOption |
+                                                         QRegularExpression::CaseInsensitiveOption);
     const int status = match.captured(1).toInt();
-    return HttpHead{status, headerIn(head, "Server"_L1), headerIn(head, "Date"_L1),
-                    status == 401 && !head.contains(readable)};
+    return HttpHead{status, httpHeaderValue(head, "Server"_L1), httpHeaderValue(head, "Date"_L1),
+                    status == 401 && !head.contains(basicAuthPattern)};
 }
 
-QString svnVersionIn(const QString &server)
+QString extractSvnVersion(const QString &server)
 {
-    static const QRegularExpression form(u"\\bSVN/(\\d+(?:\\.\\d+){1,2})"_s);
-    return form.match(server).captured(1);
+    static const QRegularExpression pattern(u"\\bSVN/(\\d+(?:\\.\\d+){1,2})"_s);
+    return pattern.match(server).captured(1);
 }
 
 QByteArray httpOptionsRequest(const SvnTarget &target)
@@ -105,20 +107,22 @@ QByteArray httpOptionsRequest(const SvnTarget &target)
 QByteArray tlsClientHello()
 {
     const QByteArray random(32, '\x2a');
-    // ECDHE and RSA key exchange, each with AES-128-GCM; groups x25519 and secp256r1.
+    // The hello offers ECDHE and RSA key exchange with AES-128-GCM, and the groups x25519 and
+    // secp256r1.
     const QByteArray ciphers = QByteArray::fromHex("c02bc02f009c");
     const QByteArray extensions = QByteArray::fromHex("000a00060004001d0017"
                                                       "000b00020100"
                                                       "000d000a00080403080404010601");
-    const auto sized = [](const QByteArray &bytes, int width) {
+    const auto withLengthPrefix = [](const QByteArray &bytes, int width) {
         QByteArray size;
         for (int shift = (width - 1) * 8; shift >= 0; shift -= 8)
             size.append(char((bytes.size() >> shift) & 0xff));
         return size + bytes;
     };
-    const QByteArray hello = "\x03\x03"_ba + random + sized({}, 1) + sized(ciphers, 2) +
-                             sized(QByteArray(1, '\0'), 1) + sized(extensions, 2);
-    return "\x16\x03\x01"_ba + sized("\x01"_ba + sized(hello, 3), 2);
+    const QByteArray hello =
+        "\x03\x03"_ba + random + withLengthPrefix({}, 1) + withLengthPrefix(ciphers, 2) +
+        withLengthPrefix(QByteArray(1, '\0'), 1) + withLengthPrefix(extensions, 2);
+    return "\x16\x03\x01"_ba + withLengthPrefix("\x01"_ba + withLengthPrefix(hello, 3), 2);
 }
 
 ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run)
@@ -126,19 +130,20 @@ ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run
     const QString protocol = protocolOfScheme(target.scheme);
     ProbeSocket socket(run, target.host, target.port);
     QByteArray bytes;
-    const bool beginsRight = socket.connectToHost() && readFirstAnswer(socket, target, bytes);
+    const bool hasExpectedPrefix =
+        socket.connectToHost() && readFirstResponse(socket, target, bytes);
     if (socket.failure() != SocketFailure::None)
         return tl::unexpected(socket.fault(protocol));
-    if (beginsRight && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
+    if (hasExpectedPrefix && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
         return SvnHandshake{socket.address(), {}, {}};
-    if (const std::optional<HttpHead> head = parseHttpHead(bytes); beginsRight && head)
+    if (const std::optional<HttpHead> head = parseHttpHead(bytes); hasExpectedPrefix && head)
         return SvnHandshake{socket.address(), *head, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
-        bytes += socket.readSome(kSample);
+        bytes += socket.readSome(kProtocolSampleBytes);
     return tl::unexpected(
         ProbeFault{Text::tr("%1 does not use %2: %3")
                        .arg(hostPort(target.host, target.port), protocol, protocolOf(bytes, run)),
-                   hintOfWrongProtocol(target, bytes)});
+                   wrongProtocolHint(target, bytes)});
 }
 
 } // namespace das

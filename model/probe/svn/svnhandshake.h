@@ -10,38 +10,48 @@
 
 namespace das {
 
-/// Whether that is what svnserve says first: "( success ( 2 2 ( ) ( edit-pipeline ) ) ) ".
+/// Returns whether `bytes` are an svnserve greeting, such as "( success ( 2 2 ( ) ( edit-pipeline )
+/// ) ) ".
 bool isSvnGreeting(const QByteArray &bytes);
 
-/// The head of an answer over HTTP.
+/// The status code and selected headers of an HTTP response.
 struct HttpHead {
     int status = 0;
-    QString server; ///< "Apache/2.4.62 (Debian) SVN/1.14.2"; empty if it keeps that to itself
-    QString date;   ///< its clock, as it says it
-    bool hidesPassword = false; ///< it asks for one, and not for a readable one
+    /// The Server header, such as "Apache/2.4.62 (Debian) SVN/1.14.2". Empty if it is missing.
+    QString server;
+    /// The unparsed Date header, which gives the time of the server's clock.
+    QString date;
+    /// True if the server requires authentication (status 401) and does not offer HTTP Basic.
+    bool forbidsBasicAuth = false;
 
     bool operator==(const HttpHead &) const = default;
 };
 
-/// Nothing where the bytes are no answer over HTTP.
+/// Parses the status line and headers of an HTTP response. Returns std::nullopt if `bytes` are not
+/// HTTP or the headers are incomplete.
 std::optional<HttpHead> parseHttpHead(const QByteArray &bytes);
 
-/// "1.14.2" out of the Server line of Apache; empty if it does not say.
-QString svnVersionIn(const QString &server);
+/// Returns the Subversion version ("1.14.2") in an HTTP Server header, or an empty string.
+QString extractSvnVersion(const QString &server);
 
-/// A request that changes nothing, to see who is there.
+/// Returns an HTTP OPTIONS request for the repository URL. The request changes nothing on the
+/// server.
 QByteArray httpOptionsRequest(const SvnTarget &target);
-/// The first message of TLS 1.2, to which every TLS server says something in TLS.
+/// Returns a TLS 1.2 ClientHello, to which any TLS server responds with a handshake or an alert.
 QByteArray tlsClientHello();
 
-/// What the first knock at a repository's server found.
+/// The result of the first contact with a Subversion server, before any sign-in.
 struct SvnHandshake {
-    QString address;      ///< that the host's name stood for
-    HttpHead http;        ///< of http:// only
-    QDateTime answeredAt; ///< by this machine's clock
+    /// The IP address that the server's host name resolved to.
+    QString address;
+    /// The server's HTTP response. Only set for http:// URLs.
+    HttpHead http;
+    /// The time on this computer when the HTTP response arrived. Only set for http:// URLs.
+    QDateTime answeredAt;
 };
 
-/// Connects and looks whether the server there speaks the protocol of the URL.
+/// Connects to the server without signing in. Fails if the server cannot be reached or does not use
+/// the protocol of the URL's scheme.
 ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run);
 
 } // namespace das

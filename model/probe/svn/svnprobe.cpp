@@ -14,34 +14,34 @@ namespace das {
 
 namespace {
 
-const QString kSvnServer = u"server"_s;
-const QString kCertificate = u"certificate"_s;
-const QString kSvnSignIn = u"sign-in"_s;
-const QString kRepository = u"repository"_s;
-const QString kRead = u"read"_s;
-const QString kCommit = u"commit"_s;
-const QString kSvnVersion = u"version"_s;
-const QString kClock = u"clock"_s;
+const QString kSvnServerCheck = u"server"_s;
+const QString kCertificateCheck = u"certificate"_s;
+const QString kSvnSignInCheck = u"sign-in"_s;
+const QString kRepositoryCheck = u"repository"_s;
+const QString kReadCheck = u"read"_s;
+const QString kCommitCheck = u"commit"_s;
+const QString kSvnVersionCheck = u"version"_s;
+const QString kClockCheck = u"clock"_s;
 
-QList<ProbeCheck> checksFor(const QString &scheme)
+QList<ProbeCheck> svnChecksForScheme(const QString &scheme)
 {
     QList<ProbeCheck> checks{
-        {kSvnServer, Text::tr("Server")},      {kSvnSignIn, Text::tr("Sign-in")},
-        {kRepository, Text::tr("Repository")}, {kRead, Text::tr("Reading")},
-        {kCommit, Text::tr("Committing")},     {kSvnVersion, Text::tr("Version")},
+        {kSvnServerCheck, Text::tr("Server")},      {kSvnSignInCheck, Text::tr("Sign-in")},
+        {kRepositoryCheck, Text::tr("Repository")}, {kReadCheck, Text::tr("Reading")},
+        {kCommitCheck, Text::tr("Committing")},     {kSvnVersionCheck, Text::tr("Version")},
     };
     if (scheme == "https"_L1)
-        checks.insert(1, {kCertificate, Text::tr("Certificate")});
+        checks.insert(1, {kCertificateCheck, Text::tr("Certificate")});
     if (scheme == "http"_L1)
-        checks.append({kClock, Text::tr("Clock")});
+        checks.append({kClockCheck, Text::tr("Clock")});
     return checks;
 }
 
-/// The checks of one run, in their order.
-class SvnCheck {
+/// Runs the checks of the Subversion connection test in order, and reports each result.
+class SvnConnectionTest {
 public:
-    SvnCheck(ProbeRun &run, const SvnTarget &target, const DeploymentSyncPlan &plan,
-             const QString &password)
+    SvnConnectionTest(ProbeRun &run, const SvnTarget &target, const DeploymentSyncPlan &plan,
+                      const QString &password)
         : m_run(run),
           m_target(target),
           m_user(plan.user),
@@ -53,11 +53,12 @@ public:
     void run();
 
 private:
-    /// What kept libsvn from doing what `check` is about.
-    ProbeFault wordsFor(const QString &check) const;
+    /// Returns the user-facing description of the session's last failure, which occurred during
+    /// `check`.
+    ProbeFault describeFailure(const QString &check) const;
     bool reportServer();
-    bool reportOpening();
-    bool reportReading();
+    bool reportCertificateAndSignIn();
+    bool reportReadAccess();
     void reportCertificate();
     void reportRepository();
     void reportVersion();
@@ -73,16 +74,16 @@ private:
     bool m_isOpen = false;
 };
 
-void SvnCheck::run()
+void SvnConnectionTest::run()
 {
-    if (!reportServer() || !reportOpening() || !reportReading())
+    if (!reportServer() || !reportCertificateAndSignIn() || !reportReadAccess())
         return;
     if (m_session.tryCommit(m_repository)) {
-        m_run.report(kCommit, ProbeStatus::Passed,
+        m_run.report(kCommitCheck, ProbeStatus::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
-        const ProbeFault fault = wordsFor(kCommit);
-        m_run.report(kCommit, ProbeStatus::Failed, fault.summary, fault.hint);
+        const ProbeFault fault = describeFailure(kCommitCheck);
+        m_run.report(kCommitCheck, ProbeStatus::Failed, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimeUp)
             return m_run.skipRest(Text::tr("Not tested: the time was up"));
     }
@@ -91,11 +92,11 @@ void SvnCheck::run()
         reportClock();
 }
 
-bool SvnCheck::reportServer()
+bool SvnConnectionTest::reportServer()
 {
     const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_target, m_run);
     if (!handshake) {
-        m_run.giveUp(kSvnServer, handshake.error(),
+        m_run.giveUp(kSvnServerCheck, handshake.error(),
                      Text::tr("Not tested: no Subversion server responded"));
         return false;
     }
@@ -103,15 +104,16 @@ bool SvnCheck::reportServer()
     QJsonObject facts{{u"address"_s, m_handshake.address}};
     if (!m_handshake.http.server.isEmpty())
         facts.insert(u"server"_s, m_run.quoted(m_handshake.http.server));
-    m_run.report(kSvnServer, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()), {},
-                 facts);
+    m_run.report(kSvnServerCheck, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
+                 {}, facts);
     return true;
 }
 
-/// Certificate and sign-in: what the first words with the repository show.
-bool SvnCheck::reportOpening()
+/// Opens the session and reports the certificate check and the sign-in check. Returns false if the
+/// remaining checks were skipped.
+bool SvnConnectionTest::reportCertificateAndSignIn()
 {
-    m_isOpen = m_session.open(m_handshake.address, m_handshake.http.hidesPassword);
+    m_isOpen = m_session.open(m_handshake.address, m_handshake.http.forbidsBasicAuth);
     const SvnFailure failure = m_session.failure();
     if (m_target.scheme == "https"_L1) {
         reportCertificate();
@@ -121,56 +123,61 @@ bool SvnCheck::reportOpening()
         }
     }
     if (failure == SvnFailure::WrongPassword || failure == SvnFailure::NoUser ||
-        failure == SvnFailure::Readable) {
-        m_run.giveUp(kSvnSignIn, wordsFor(kSvnSignIn), Text::tr("Not tested: not signed in"));
+        failure == SvnFailure::InsecureAuthentication) {
+        m_run.giveUp(kSvnSignInCheck, describeFailure(kSvnSignInCheck),
+                     Text::tr("Not tested: not signed in"));
         return false;
     }
     if (m_isOpen || failure == SvnFailure::Forbidden)
-        m_run.report(kSvnSignIn, ProbeStatus::Passed,
-                     m_session.wasAsked() ? Text::tr("Signed in as %1").arg(m_user)
-                                          : Text::tr("The server does not require a user so far"));
+        m_run.report(kSvnSignInCheck, ProbeStatus::Passed,
+                     m_session.wereCredentialsRequested()
+                         ? Text::tr("Signed in as %1").arg(m_user)
+                         : Text::tr("The server does not require a user so far"));
     return true;
 }
 
-bool SvnCheck::reportReading()
+bool SvnConnectionTest::reportReadAccess()
 {
-    if (!m_isOpen || !m_session.look(m_repository)) {
+    if (!m_isOpen || !m_session.readRepositoryInfo(m_repository)) {
         const bool isForbidden = m_session.failure() == SvnFailure::Forbidden;
         if (isForbidden)
-            m_run.report(kRepository, ProbeStatus::Skipped, Text::tr("Not visible"));
-        const QString &check = isForbidden ? kRead : kRepository;
-        m_run.giveUp(check, wordsFor(check),
+            m_run.report(kRepositoryCheck, ProbeStatus::Skipped, Text::tr("Not visible"));
+        const QString &check = isForbidden ? kReadCheck : kRepositoryCheck;
+        m_run.giveUp(check, describeFailure(check),
                      isForbidden ? Text::tr("Not tested: cannot read")
                                  : Text::tr("Not tested: the repository is missing"));
         return false;
     }
     reportRepository();
-    if (!m_session.read(m_repository)) {
-        m_run.giveUp(kRead, wordsFor(kRead), Text::tr("Not tested: cannot read"));
+    if (!m_session.listFolder(m_repository)) {
+        m_run.giveUp(kReadCheck, describeFailure(kReadCheck), Text::tr("Not tested: cannot read"));
         return false;
     }
-    const QJsonObject facts{{u"missingFolders"_s, m_repository.missing.join(u'/')},
-                            {u"isFilled"_s, m_repository.isFilled}};
-    // The first synchronisation removes what stands in its way, on the committing node too.
-    if (m_repository.isFilled)
-        m_run.report(kRead, ProbeStatus::Warned,
+    const QJsonObject facts{{u"missingFolders"_s, m_repository.missingFolders.join(u'/')},
+                            {u"isFilled"_s, m_repository.hasFiles}};
+    // The first synchronisation replaces local folders that also exist in the repository, even on
+    // the node that commits.
+    if (m_repository.hasFiles)
+        m_run.report(kReadCheck, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
                      Text::tr("Use an empty folder for a new cluster"), facts);
     else
-        m_run.report(kRead, ProbeStatus::Passed,
-                     m_repository.missing.isEmpty()
+        m_run.report(kReadCheck, ProbeStatus::Passed,
+                     m_repository.missingFolders.isEmpty()
                          ? Text::tr("The user can read")
                          : Text::tr("The user can read. The node that commits creates %1")
-                               .arg(m_run.quoted(m_repository.missing.join(u'/'))),
+                               .arg(m_run.quoted(m_repository.missingFolders.join(u'/'))),
                      {}, facts);
     return true;
 }
 
-/// `missing`: the URL of a folder that somebody else could make.
-ProbeFault accessWords(const QString &check, const QString &user, const QString &missing)
+/// Returns the error for missing read or commit access. If `missingFolderUrl` is not empty, the
+/// hint also suggests creating that folder.
+ProbeFault svnAccessFault(const QString &check, const QString &user,
+                          const QString &missingFolderUrl)
 {
-    const bool isCommit = check == kCommit;
+    const bool isCommit = check == kCommitCheck;
     if (user.isEmpty())
         return {isCommit ? Text::tr("Committing requires a user")
                          : Text::tr("Reading requires a user"),
@@ -178,15 +185,15 @@ ProbeFault accessWords(const QString &check, const QString &user, const QString 
     return {isCommit ? Text::tr("%1 can sign in, but not commit").arg(user)
                      : Text::tr("%1 can sign in, but not read").arg(user),
             Text::tr("Grant %1 read and write access (rw) to the repository's folder").arg(user) +
-                (missing.isEmpty()
+                (missingFolderUrl.isEmpty()
                      ? QString()
                      : Text::tr(", or create the missing folder: svn mkdir --parents %1")
-                           .arg(missing))};
+                           .arg(missingFolderUrl))};
 }
 
-ProbeFault SvnCheck::wordsFor(const QString &check) const
+ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
 {
-    const QString said = m_run.quoted(m_session.reason());
+    const QString errorText = m_run.quoted(m_session.errorText());
     switch (m_session.failure()) {
     case SvnFailure::TimeUp:
         return {
@@ -200,39 +207,39 @@ ProbeFault SvnCheck::wordsFor(const QString &check) const
                 Text::tr("Check user and password. Both are case-sensitive")};
     case SvnFailure::NoUser:
     case SvnFailure::Forbidden:
-        return accessWords(check, m_user,
-                           m_repository.missing.isEmpty()
-                               ? QString()
-                               : m_run.quoted(m_target.url + u'/' + superTenantFolder()));
+        return svnAccessFault(check, m_user,
+                              m_repository.missingFolders.isEmpty()
+                                  ? QString()
+                                  : m_run.quoted(m_target.url + u'/' + superTenantFolder()));
     case SvnFailure::NotFound:
         return {Text::tr("No repository at %1").arg(m_run.quoted(m_target.url)),
                 Text::tr("Check the path of the URL. It starts with the name of the repository")};
-    case SvnFailure::Readable:
+    case SvnFailure::InsecureAuthentication:
         return {Text::tr("%1 requests an unencrypted password. It was not sent").arg(hostAndPort()),
                 Text::tr("Turn on CRAM-MD5 or DIGEST-MD5 in svnserve, or use https")};
     case SvnFailure::Moved:
-        return {Text::tr("The server redirects to %1").arg(said), Text::tr("Enter that URL")};
+        return {Text::tr("The server redirects to %1").arg(errorText), Text::tr("Enter that URL")};
     case SvnFailure::None:
     case SvnFailure::Certificate:
     case SvnFailure::Other:
         break;
     }
-    if (check == kRepository && m_target.scheme != "svn"_L1)
-        return {Text::tr("A web server, but without Subversion at this URL: %1").arg(said),
+    if (check == kRepositoryCheck && m_target.scheme != "svn"_L1)
+        return {Text::tr("A web server, but without Subversion at this URL: %1").arg(errorText),
                 Text::tr("Check host, port and path")};
-    return {Text::tr("The server responds with an error: %1").arg(said),
+    return {Text::tr("The server responds with an error: %1").arg(errorText),
             Text::tr("Check the log of the Subversion server")};
 }
 
-void SvnCheck::reportCertificate()
+void SvnConnectionTest::reportCertificate()
 {
     const SvnFailure failure = m_session.failure();
-    const bool isUnclear = failure == SvnFailure::TimeUp || failure == SvnFailure::Stopped ||
-                           failure == SvnFailure::Other;
-    if (isUnclear && !m_session.wasAsked())
-        return m_run.report(kCertificate, ProbeStatus::Skipped, Text::tr("Not visible"));
+    const bool isInconclusive = failure == SvnFailure::TimeUp || failure == SvnFailure::Stopped ||
+                                failure == SvnFailure::Other;
+    if (isInconclusive && !m_session.wereCredentialsRequested())
+        return m_run.report(kCertificateCheck, ProbeStatus::Skipped, Text::tr("Not visible"));
     if (failure != SvnFailure::Certificate)
-        return m_run.report(kCertificate, ProbeStatus::Passed,
+        return m_run.report(kCertificateCheck, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
     const QJsonObject facts{{u"subject"_s, m_run.quoted(certificate.subject)},
@@ -242,7 +249,7 @@ void SvnCheck::reportCertificate()
                             {u"sha256"_s, certificate.sha256},
                             {u"sha1"_s, certificate.sha1},
                             {u"failures"_s, QJsonArray::fromStringList(certificate.failures)}};
-    m_run.report(kCertificate, ProbeStatus::Warned,
+    m_run.report(kCertificateCheck, ProbeStatus::Warned,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
                      .arg(certificate.failures.join(", "_L1), m_run.quoted(certificate.subject),
@@ -253,46 +260,51 @@ void SvnCheck::reportCertificate()
                  facts);
 }
 
-void SvnCheck::reportRepository()
+void SvnConnectionTest::reportRepository()
 {
-    const QString version = svnVersionIn(m_handshake.http.server);
+    const QString version = extractSvnVersion(m_handshake.http.server);
     QJsonObject facts{{u"uuid"_s, m_run.quoted(m_repository.uuid)},
                       {u"root"_s, m_run.quoted(m_repository.root)},
                       {u"revision"_s, m_repository.revision}};
     if (!version.isEmpty())
         facts.insert(u"serverVersion"_s, version);
-    m_run.report(kRepository, ProbeStatus::Passed,
+    m_run.report(kRepositoryCheck, ProbeStatus::Passed,
                  Text::tr("A repository at revision %1").arg(m_repository.revision), {}, facts);
 }
 
-/// The products' client was made for 1.7 and 1.8, and works with servers up to 1.14.
-void SvnCheck::reportVersion()
+/// Reports the server version. The product's SVN client libraries were made for Subversion 1.7 and
+/// 1.8, and work with servers up to 1.14.
+void SvnConnectionTest::reportVersion()
 {
-    const QString said = svnVersionIn(m_handshake.http.server);
-    const QString version = said.isEmpty() ? m_session.oldestVersion() : said;
+    const QString reportedVersion = extractSvnVersion(m_handshake.http.server);
+    const QString version =
+        reportedVersion.isEmpty() ? m_session.minimumServerVersion() : reportedVersion;
     if (version.isEmpty())
-        return m_run.report(kSvnVersion, ProbeStatus::Skipped,
+        return m_run.report(kSvnVersionCheck, ProbeStatus::Skipped,
                             Text::tr("The version of the server is unknown"));
     const QVersionNumber number = QVersionNumber::fromString(version);
-    const QString words = said.isEmpty() ? Text::tr("Subversion %1 or later").arg(version)
-                                         : Text::tr("Subversion %1").arg(version);
-    const QJsonObject facts{{said.isEmpty() ? u"atLeast"_s : u"serverVersion"_s, version}};
+    const QString versionText = reportedVersion.isEmpty()
+                                    ? Text::tr("Subversion %1 or later").arg(version)
+                                    : Text::tr("Subversion %1").arg(version);
+    const QJsonObject facts{
+        {reportedVersion.isEmpty() ? u"atLeast"_s : u"serverVersion"_s, version}};
     if (number < QVersionNumber(1, 7))
-        return m_run.report(kSvnVersion, ProbeStatus::Warned,
-                            Text::tr("%1 is too old: 1.7 or newer is required").arg(words),
+        return m_run.report(kSvnVersionCheck, ProbeStatus::Warned,
+                            Text::tr("%1 is too old: 1.7 or newer is required").arg(versionText),
                             Text::tr("Update the server"), facts);
-    m_run.report(kSvnVersion, ProbeStatus::Passed, words, {}, facts);
+    m_run.report(kSvnVersionCheck, ProbeStatus::Passed, versionText, {}, facts);
 }
 
-void SvnCheck::reportClock()
+void SvnConnectionTest::reportClock()
 {
     const std::optional<QDateTime> date = parseHttpDate(m_handshake.http.date);
     if (!date)
-        return m_run.report(kClock, ProbeStatus::Skipped,
+        return m_run.report(kClockCheck, ProbeStatus::Skipped,
                             Text::tr("The time of the server is unknown"));
-    const CheckResult issue =
+    const CheckResult clockResult =
         clockDifference(hostAndPort(), *date, m_handshake.answeredAt, std::chrono::seconds(1));
-    m_run.report(kClock, issue.status, issue.summary, issue.hint, issue.facts);
+    m_run.report(kClockCheck, clockResult.status, clockResult.summary, clockResult.hint,
+                 clockResult.facts);
 }
 
 QList<ProbeTask> svnTasks(const ProbeInput &input)
@@ -301,7 +313,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
     const QString url = plan.url.trimmed();
     if (plan.kind != SyncKind::Svn || url.isEmpty())
         return {};
-    const auto target = svnTarget(url);
+    const auto target = parseSvnUrl(url);
     ProbeTask task;
     task.probe = u"svn"_s;
     task.where = u"deploymentSync/url"_s;
@@ -309,18 +321,18 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
     const QString password = input.secrets.value(kSvnPasswordName);
     task.secrets = {password};
     if (!target) {
-        static const QRegularExpression user(u"(?<=//)[^/]*@"_s);
-        task.target = url.section(u'/', 0, 2).remove(user);
-        task.checks = checksFor({});
-        task.run = [refusal = target.error()](ProbeRun &run) {
-            run.giveUp(kSvnServer, refusal, Text::tr("Not tested: the URL is missing"));
+        static const QRegularExpression userInfoPattern(u"(?<=//)[^/]*@"_s);
+        task.target = url.section(u'/', 0, 2).remove(userInfoPattern);
+        task.checks = svnChecksForScheme({});
+        task.run = [urlFault = target.error()](ProbeRun &run) {
+            run.giveUp(kSvnServerCheck, urlFault, Text::tr("Not tested: the URL is missing"));
         };
         return {task};
     }
     task.target = hostPort(target->host, target->port);
-    task.checks = checksFor(target->scheme);
-    task.run = [place = *target, plan, password](ProbeRun &run) {
-        SvnCheck(run, place, plan, password).run();
+    task.checks = svnChecksForScheme(target->scheme);
+    task.run = [parsedTarget = *target, plan, password](ProbeRun &run) {
+        SvnConnectionTest(run, parsedTarget, plan, password).run();
     };
     return {task};
 }

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Wraps libsvn for the Subversion connection test in svnprobe.cpp, which checks that the nodes
+/// will be able to read from and commit to the repository.
+
 #include "probe/blocking.h"
 #include "probe/relay.h"
 #include "probe/svn/svnauth.h"
@@ -10,83 +14,95 @@
 
 namespace das {
 
-/// Why libsvn could not do what it was asked.
+/// The reason why an operation of SvnSession failed.
 enum class SvnFailure : quint8 {
     None,
     TimeUp,
-    Stopped,       ///< by the user
-    Certificate,   ///< not trusted; see SvnSession::certificate()
-    WrongPassword, ///< user and password were given and not accepted
-    NoUser,        ///< a user is demanded and none is there
-    Forbidden,     ///< signed in, and still not allowed
-    NotFound,      ///< no repository there, or no such path in it
-    Moved,         ///< the server names another URL
-    Readable,      ///< no sign-in that keeps the password secret
+    Stopped, ///< The user cancelled the test.
+    /// The server's certificate is not trusted. See SvnSession::certificate().
+    Certificate,
+    WrongPassword,          ///< The server rejected the user name or password.
+    NoUser,                 ///< The server requires a user, but the plan has none.
+    Forbidden,              ///< The server denied access to the repository or folder.
+    NotFound,               ///< The repository or the path in it does not exist.
+    Moved,                  ///< The server redirects to another URL.
+    InsecureAuthentication, ///< The server only offers authentication that exposes the password.
     Other,
 };
 
-/// What a repository says of itself.
+/// The information that SvnSession reads from a Subversion repository.
 struct SvnRepository {
     QString root;
     QString uuid;
     qint64 revision = -1;
-    QStringList missing;   ///< folders that the committing node makes, the outermost first
-    bool isFilled = false; ///< the folder that the nodes check out holds something
+    /// The names of the folders that the committing node will create, outermost first.
+    QStringList missingFolders;
+    /// True if the folder that the nodes check out exists and is not empty.
+    bool hasFiles = false;
 };
 
-/// One session of libsvn with a repository, which keeps to the budget of its run. It reads and
-/// writes nothing below ~/.subversion, asks nobody anything and trusts no certificate by itself.
+/// A libsvn session whose operations end when the time budget of the ProbeRun expires.
+///
+/// The session never uses ~/.subversion, never prompts and never accepts an untrusted certificate.
+/// Operations return false on failure; failure() and errorText() then give the cause.
 class SvnSession {
 public:
-    /// `folder`: below the URL, where the nodes check out; it need not be there yet.
-    SvnSession(ProbeRun &run, SvnTarget target, SvnSignIn signIn, QString folder);
+    /// `folder` is the path below the URL that the nodes check out. It does not have to exist yet.
+    SvnSession(ProbeRun &run, SvnTarget target, SvnAuthState authState, QString folder);
     ~SvnSession();
     Q_DISABLE_COPY_MOVE(SvnSession)
 
-    /// Signs in, as far as the server asks. `address`: of the server's host. `hidesPassword`: at
-    /// first it did not ask for a readable one, so that it gets none.
-    bool open(const QString &address, bool hidesPassword);
-    /// Root, identity and newest revision, and which folders are missing.
-    bool look(SvnRepository &repository);
-    /// Lists the folder, or the one that it will be made in.
-    bool read(SvnRepository &repository);
-    /// Opens a transaction, changes in it what the committing node would change, and aborts it:
-    /// nothing is committed. Only if the server falls silent between opening it and saying its
-    /// name does it stay, until `svnadmin rmtxns`.
+    /// Connects to the IP address `address`, and signs in if the server requires it. If
+    /// `forbidsBasicAuth` is true, the password is never sent with HTTP Basic authentication.
+    bool open(const QString &address, bool forbidsBasicAuth);
+    /// Reads the root URL, the UUID, the latest revision and the missing folders into `repository`.
+    bool readRepositoryInfo(SvnRepository &repository);
+    /// Lists the checkout folder, or its nearest existing parent, and sets `repository.hasFiles`.
+    bool listFolder(SvnRepository &repository);
+    /// Tests write access: opens a transaction, makes the changes that the committing node would
+    /// make, and aborts it. Nothing is committed. If the server stops responding before it names
+    /// the transaction, the transaction remains until an administrator runs `svnadmin rmtxns`.
     bool tryCommit(const SvnRepository &repository);
-    /// The oldest version of Subversion that can do what the server says it can: "1.10".
-    QString oldestVersion();
+    /// Returns the oldest Subversion version that has the server's capabilities, such as "1.10".
+    /// Returns an empty string on failure.
+    QString minimumServerVersion();
 
-    /// Whether the server asked for a user and password.
-    bool wasAsked() const { return m_signIn.wasAsked; }
+    /// Returns whether the server requested a user name and password.
+    bool wereCredentialsRequested() const { return m_authState.wereCredentialsRequested; }
     SvnFailure failure() const { return m_failure; }
-    /// What libsvn says about the failure.
-    QString reason() const { return m_reason; }
-    SvnCertificate certificate() const { return m_signIn.untrusted.value_or(SvnCertificate()); }
+    /// Returns libsvn's message for the last failure, or the new URL after a redirect.
+    QString errorText() const { return m_errorText; }
+    SvnCertificate certificate() const
+    {
+        return m_authState.untrustedCertificate.value_or(SvnCertificate());
+    }
 
 private:
     enum class Phase : quint8 { Reading, Committing, Aborting };
 
     bool isTimeUp() const;
-    bool keep(svn_error_t *error);
-    apr_hash_t *configuration(bool hidesPassword);
+    bool checkSvnResult(svn_error_t *error);
+    apr_hash_t *createConfiguration(bool forbidsBasicAuth);
     svn_ra_callbacks2_t *callbacks();
-    bool climb(SvnRepository &repository);
-    svn_error_t *changeSomething(const svn_delta_editor_t &editor, void *edit,
-                                 const SvnRepository &repository);
+    bool moveToExistingFolder(SvnRepository &repository);
+    svn_error_t *makeTrialChanges(const svn_delta_editor_t &editor, void *edit,
+                                  const SvnRepository &repository);
 
     ProbeRun &m_run;
     SvnTarget m_target;
     QString m_folder;
     SvnTunnel m_tunnel;
-    SvnSignIn m_signIn;
+    SvnAuthState m_authState;
     std::atomic<Phase> m_phase = Phase::Reading;
-    apr_pool_t *m_pool = nullptr; ///< of the session; its end closes the connections
+    /// The memory pool of the session. Destroying the pool closes the connections.
+    apr_pool_t *m_pool = nullptr;
     svn_ra_session_t *m_session = nullptr;
     SvnFailure m_failure = SvnFailure::None;
-    QString m_reason;
+    QString m_errorText;
     std::unique_ptr<Relay> m_relay;
-    std::optional<Watchdog> m_watchdog; ///< last: its thread looks at what stands above
+    /// Declared last and thus destroyed first, because the watchdog's thread uses the other
+    /// members.
+    std::optional<Watchdog> m_watchdog;
 };
 
 } // namespace das

@@ -25,27 +25,27 @@ namespace {
 
 constexpr auto kTunnelName = "das";
 
-svn_error_t *errorOf(const ProbeSocket &socket)
+svn_error_t *toSvnError(const ProbeSocket &socket)
 {
     return svn_error_create(SVN_ERR_RA_SVN_IO_ERROR, nullptr,
                             socket.fault(u"Subversion"_s).summary.toUtf8().constData());
 }
 
-svn_boolean_t isOurs(void *, const char *name)
+svn_boolean_t isDasTunnel(void *, const char *name)
 {
     return std::strcmp(name, kTunnelName) == 0 ? TRUE : FALSE;
 }
 
 constexpr qsizetype kMaxRelayedHeadLength = qsizetype(16) * 1024;
 
-/// Takes "CONNECT host:port HTTP/1.1" and its headers away and answers it; anything else is the
-/// request itself and stays. False as long as the head is not complete.
-bool answerConnect(QTcpSocket &client)
+/// Consumes and confirms an HTTP CONNECT request. Any other request stays in the socket to be
+/// forwarded. Returns false while more data is needed.
+bool handleConnectRequest(QTcpSocket &client)
 {
-    const QByteArray begin = client.peek(kMaxRelayedHeadLength);
-    if (!begin.startsWith("CONNECT "))
-        return begin.size() >= 8;
-    const qsizetype end = begin.indexOf("\r\n\r\n");
+    const QByteArray requestStart = client.peek(kMaxRelayedHeadLength);
+    if (!requestStart.startsWith("CONNECT "))
+        return requestStart.size() >= 8;
+    const qsizetype end = requestStart.indexOf("\r\n\r\n");
     if (end < 0)
         return false;
     client.skip(end + 4);
@@ -53,22 +53,22 @@ bool answerConnect(QTcpSocket &client)
     return true;
 }
 
-void lead(QTcpSocket *client, const QString &address, int port)
+void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 {
     auto *server = new QTcpSocket(client);
     prepareForJoin(*server);
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
     QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
-        auto *waiting = new QObject(server);
-        const auto start = [client, server, waiting] {
-            if (!answerConnect(*client))
+        auto *connectionContext = new QObject(server);
+        const auto start = [client, server, connectionContext] {
+            if (!handleConnectRequest(*client))
                 return;
-            delete waiting;
+            delete connectionContext;
             joinSockets(client, server, kMaxSvnBytes);
             joinSockets(server, client, kMaxSvnBytes);
         };
-        QObject::connect(client, &QTcpSocket::readyRead, waiting, start);
+        QObject::connect(client, &QTcpSocket::readyRead, connectionContext, start);
         start();
     });
     server->connectToHost(address, quint16(port));
@@ -76,7 +76,7 @@ void lead(QTcpSocket *client, const QString &address, int port)
 
 } // namespace
 
-/// No bytes at all mean the end of the stream.
+/// Implements the read callback of libsvn. A resulting `size` of 0 signals the end of the stream.
 svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size_t *size)
 {
     auto &self = *static_cast<Connection *>(baton);
@@ -87,12 +87,13 @@ svn_error_t *SvnTunnel::Connection::readSome(void *baton, char *buffer, apr_size
     if (self.bytesLeft < 0)
         return svn_error_create(SVN_ERR_RA_SVN_MALFORMED_DATA, nullptr, nullptr);
     if (bytes.isEmpty() && self.socket.failure() != SocketFailure::Closed)
-        return errorOf(self.socket);
+        return toSvnError(self.socket);
     std::memcpy(buffer, bytes.constData(), *size);
     return SVN_NO_ERROR;
 }
 
-/// libsvn takes every mechanism that SASL knows, also those that show the password.
+/// Implements the write callback of libsvn. Blocks the SASL mechanisms PLAIN and LOGIN, which
+/// libsvn would accept although they expose the password.
 // NOLINTNEXTLINE(readability-non-const-parameter): libsvn's signature
 svn_error_t *SvnTunnel::Connection::writeAll(void *baton, const char *data, apr_size_t *size)
 {
@@ -100,7 +101,7 @@ svn_error_t *SvnTunnel::Connection::writeAll(void *baton, const char *data, apr_
     const QByteArray bytes(data, qsizetype(*size));
     if (bytes.startsWith("( PLAIN ") || bytes.startsWith("( LOGIN "))
         return svn_error_create(SVN_ERR_RA_SVN_NO_MECHANISMS, nullptr, nullptr);
-    return socket.write(bytes) ? SVN_NO_ERROR : errorOf(socket);
+    return socket.write(bytes) ? SVN_NO_ERROR : toSvnError(socket);
 }
 
 svn_error_t *SvnTunnel::Connection::hasBytes(void *baton, svn_boolean_t *isAvailable)
@@ -120,7 +121,7 @@ QString SvnTunnel::url() const
 
 void SvnTunnel::install(svn_ra_callbacks2_t &callbacks)
 {
-    callbacks.check_tunnel_func = isOurs;
+    callbacks.check_tunnel_func = isDasTunnel;
     callbacks.open_tunnel_func = &SvnTunnel::open;
     callbacks.tunnel_baton = this;
 }
@@ -132,11 +133,11 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
                              apr_pool_t *pool)
 {
     auto &self = *static_cast<SvnTunnel *>(tunnel);
-    // ProbeSocket neither moves nor copies.
+    // std::make_unique() cannot be used here, because ProbeSocket can be neither moved nor copied.
     std::unique_ptr<Connection> connection(
         new Connection{{self.m_run, self.m_target.host, self.m_target.port}});
     if (!connection->socket.connectToHost())
-        return errorOf(connection->socket);
+        return toSvnError(connection->socket);
     *response = svn_stream_create(connection.get(), pool);
     svn_stream_set_read2(*response, &Connection::readSome, nullptr);
     svn_stream_set_data_available(*response, &Connection::hasBytes);
@@ -151,7 +152,7 @@ svn_error_t *SvnTunnel::open(svn_stream_t **request, svn_stream_t **response,
 std::unique_ptr<Relay> svnRelay(const QString &address, int port)
 {
     return std::make_unique<Relay>(
-        [address, port](QTcpSocket *client) { lead(client, address, port); });
+        [address, port](QTcpSocket *client) { connectToSvnServer(client, address, port); });
 }
 
 } // namespace das

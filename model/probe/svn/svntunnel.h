@@ -13,17 +13,20 @@
 
 namespace das {
 
-/// Lets libsvn speak svn:// through sockets of our own. Its own socket waits without an end; to a
-/// URL svn+das:// it asks us for a "tunnel" instead, and the server skips that part of the scheme.
+/// Routes the svn:// traffic of libsvn through a ProbeSocket, because libsvn's own socket has no
+/// timeout.
+///
+/// For the scheme svn+das://, libsvn requests a tunnel from this class. The server ignores the
+/// tunnel name in the URL.
 class SvnTunnel {
 public:
     SvnTunnel(ProbeRun &run, SvnTarget target);
     ~SvnTunnel();
     Q_DISABLE_COPY_MOVE(SvnTunnel)
 
-    /// The URL to give to libsvn.
+    /// Returns the repository URL with the scheme svn+das://, which makes libsvn use the tunnel.
     QString url() const;
-    /// Has libsvn ask this object, which must outlive the session.
+    /// Registers this tunnel in `callbacks`. This object must outlive the libsvn session.
     void install(svn_ra_callbacks2_t &callbacks);
 
 private:
@@ -39,8 +42,8 @@ private:
     std::vector<std::unique_ptr<Connection>> m_connections;
 };
 
-/// An HTTP proxy that leads to one server only. libsvn's HTTP client goes through it: the request
-/// still names the host, which certificates and virtual hosts need.
+/// Returns a local HTTP proxy that forwards all requests to one server. Because libsvn uses it as a
+/// proxy, requests keep the original host name, which certificates and virtual hosts need.
 std::unique_ptr<Relay> svnRelay(const QString &address, int port);
 
 } // namespace das

@@ -8,8 +8,8 @@ namespace das {
 
 namespace {
 
-tl::unexpected<ProbeFault> refuse(QString summary,
-                                  QString hint = Text::tr("Enter the URL of your repository"))
+tl::unexpected<ProbeFault>
+invalidUrlError(QString summary, QString hint = Text::tr("Enter the URL of your repository"))
 {
     return tl::unexpected(ProbeFault{std::move(summary), std::move(hint)});
 }
@@ -23,39 +23,42 @@ int defaultPort(const QString &scheme)
     return scheme == "svn"_L1 ? 3690 : 0;
 }
 
-tl::unexpected<ProbeFault> refuseScheme(const QString &scheme)
+tl::unexpected<ProbeFault> unsupportedSchemeError(const QString &scheme)
 {
     if (scheme == "svn+ssh"_L1)
-        return refuse(Text::tr("svn+ssh is not supported. The servers support http, https and svn"),
-                      Text::tr("Enter an https URL of the repository"));
+        return invalidUrlError(
+            Text::tr("svn+ssh is not supported. The servers support http, https and svn"),
+            Text::tr("Enter an https URL of the repository"));
     if (scheme == "file"_L1)
-        return refuse(Text::tr("file:// is a folder on one host. Each node would have its own"),
-                      Text::tr("Enter an https or svn URL of the repository"));
-    return refuse(scheme.isEmpty() ? Text::tr("The repository URL has no scheme")
-                                   : Text::tr("Subversion does not support %1://").arg(scheme),
-                  Text::tr("Enter a URL that starts with http://, https:// or svn://"));
+        return invalidUrlError(
+            Text::tr("file:// is a folder on one host. Each node would have its own"),
+            Text::tr("Enter an https or svn URL of the repository"));
+    return invalidUrlError(scheme.isEmpty()
+                               ? Text::tr("The repository URL has no scheme")
+                               : Text::tr("Subversion does not support %1://").arg(scheme),
+                           Text::tr("Enter a URL that starts with http://, https:// or svn://"));
 }
 
 } // namespace
 
-ProbeResult<SvnTarget> svnTarget(const QString &url)
+ProbeResult<SvnTarget> parseSvnUrl(const QString &url)
 {
     const QUrl parsed(url, QUrl::StrictMode);
     if (!parsed.isValid())
-        return refuse(Text::tr("The URL is not valid"));
+        return invalidUrlError(Text::tr("The URL is not valid"));
     const QString scheme = parsed.scheme();
     if (defaultPort(scheme) == 0)
-        return refuseScheme(scheme);
+        return unsupportedSchemeError(scheme);
     if (parsed.host().isEmpty())
-        return refuse(Text::tr("The repository URL has no host"));
+        return invalidUrlError(Text::tr("The repository URL has no host"));
     if (parsed.host() == "svnrepo.example.com"_L1)
-        return refuse(Text::tr("This is the example URL of the product pack"));
+        return invalidUrlError(Text::tr("This is the example URL of the product pack"));
     const int port = parsed.port(defaultPort(scheme));
     if (port == 0)
-        return refuse(Text::tr("The repository URL has the port 0"));
+        return invalidUrlError(Text::tr("The repository URL has the port 0"));
     if (!parsed.userInfo().isEmpty())
-        return refuse(Text::tr("The repository URL contains a user"),
-                      Text::tr("Remove it. User and password have their own fields"));
+        return invalidUrlError(Text::tr("The repository URL contains a user"),
+                               Text::tr("Remove it. User and password have their own fields"));
     return SvnTarget{scheme, parsed.host(), port, parsed.toString(QUrl::FullyEncoded)};
 }
 

@@ -4,9 +4,10 @@
 
 namespace das {
 
-/// Where the plan's repository is.
+/// The parsed URL of the plan's Subversion repository.
 struct SvnTarget {
-    QString scheme; ///< "http", "https" or "svn"
+    /// The URL scheme: "http", "https" or "svn".
+    QString scheme;
     QString host;
     int port = 0;
     QString url;
@@ -14,15 +15,17 @@ struct SvnTarget {
     bool operator==(const SvnTarget &) const = default;
 };
 
-/// No repository says more than this in a test; what does is not worth the memory.
+/// The maximum amount of data accepted on one connection to a Subversion server. It limits memory
+/// use.
 inline constexpr qint64 kMaxSvnBytes = qint64(16) * 1024 * 1024;
 
-/// The parts of a repository's URL; refused are those that the servers cannot use: svn+ssh, file
-/// and the URL of the stock carbon.xml (facts: subversion, repository).
-ProbeResult<SvnTarget> svnTarget(const QString &url);
+/// Parses a repository URL. Fails if the URL is invalid or contains a user, or if the nodes cannot
+/// use it: svn+ssh, file, or the example URL in the original carbon.xml
+/// (facts: subversion, repository).
+ProbeResult<SvnTarget> parseSvnUrl(const QString &url);
 
-/// The folder that the servers keep below the URL: that of the super tenant (facts: subversion,
-/// repository).
+/// Returns the name of the super tenant's folder, which the nodes use below the repository URL
+/// (facts: subversion, repository).
 QString superTenantFolder();
 
 } // namespace das
