@@ -23,22 +23,27 @@ namespace das {
 
 namespace {
 
-/// A host name of the plan.
+/// A host name that occurs in the plan.
 struct PlanName {
     QString name;
-    QString where;   ///< key of the plan file that names it first
-    QString planned; ///< the address that the plan gives it; empty if none
+    /// The key of the first plan setting that contains the name.
+    QString planKey;
+    /// The IP address that the plan assigns to the name. Empty if it assigns none.
+    QString plannedAddress;
 
     bool operator==(const PlanName &) const = default;
 };
 
-/// What this machine's resolver says about a name.
+/// The result of looking up a host name with this computer's resolver.
 struct ResolvedName {
-    QStringList addresses; ///< empty: it does not resolve
-    QString problem = {};  ///< why
+    /// The IPv4 addresses of the name. Empty if the name does not resolve.
+    QStringList addresses;
+    /// The reason why the name does not resolve.
+    QString errorText = {};
+    /// False if the name server did not respond in time.
     bool isAnswered = true;
-    /// Of its first address; empty: that has none.
-    QString reverse;
+    /// The reverse DNS name of the first address. Empty if there is none.
+    QString reverseName;
 };
 
 bool isLoopback(const QString &address)
@@ -46,123 +51,127 @@ bool isLoopback(const QString &address)
     return QHostAddress(address).isLoopback();
 }
 
-/// Whether every address of the name is of the loopback.
+/// Returns whether the name resolves, and only to loopback addresses.
 bool isLoopbackOnly(const ResolvedName &resolved)
 {
     return !resolved.addresses.isEmpty() && std::ranges::all_of(resolved.addresses, isLoopback);
 }
 
-bool agrees(const PlanName &name, const ResolvedName &resolved)
+bool resolvesToPlannedAddress(const PlanName &name, const ResolvedName &resolved)
 {
     return std::ranges::any_of(resolved.addresses, [&name](const QString &address) {
-        return QHostAddress(address) == QHostAddress(name.planned);
+        return QHostAddress(address) == QHostAddress(name.plannedAddress);
     });
 }
 
-/// A name that is loopback here and something else in the plan is a matter of its own check.
+/// Returns whether the name resolves to a loopback address although the plan assigns another
+/// address. checkLoopback() reports this case.
 bool isLoopbackClash(const PlanName &name, const ResolvedName &resolved)
 {
-    return !name.planned.isEmpty() && !isLoopback(name.planned) && isLoopbackOnly(resolved);
+    return !name.plannedAddress.isEmpty() && !isLoopback(name.plannedAddress) &&
+           isLoopbackOnly(resolved);
 }
 
-CheckResult unresolved(const PlanName &name, const ResolvedName &resolved)
+CheckResult unresolvedNameResult(const PlanName &name, const ResolvedName &resolved)
 {
-    const QString said = resolved.isAnswered
-                             ? resolved.problem
-                             : Text::tr("The name server does not respond for %1").arg(name.name);
-    if (!name.planned.isEmpty())
-        return {ProbeStatus::Warned, said,
+    const QString summary =
+        resolved.isAnswered ? resolved.errorText
+                            : Text::tr("The name server does not respond for %1").arg(name.name);
+    if (!name.plannedAddress.isEmpty())
+        return {ProbeStatus::Warned, summary,
                 Text::tr("Each node gets the line “%1 %2” in its hosts file")
-                    .arg(name.planned, name.name)};
-    // Only services have names whose address the plan does not know, and their own tests fail.
-    return {ProbeStatus::Warned, said,
+                    .arg(name.plannedAddress, name.name)};
+    // A name without a planned address belongs to an external service. A warning is enough, because
+    // the connection test of that service fails.
+    return {ProbeStatus::Warned, summary,
             Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
 }
 
-/// Every host name of the plan, each once; addresses are no names.
+/// Returns each host name of the plan once. Omits IP addresses.
 QList<PlanName> namesOfPlan(const ClusterPlan &plan)
 {
-    const QMap<QString, QString> known = hostsOfPlan(plan);
+    const QMap<QString, QString> plannedAddresses = hostsOfPlan(plan);
     QList<PlanName> names;
     QStringList seen;
-    const auto add = [&](const QString &text, const QString &where) {
+    const auto addName = [&](const QString &text, const QString &planKey) {
         const QString name = text.trimmed();
         if (name.isEmpty() || !QHostAddress(name).isNull() || seen.contains(name.toLower()))
             return;
         seen.append(name.toLower());
-        names.append({name, where, known.value(name)});
+        names.append({name, planKey, plannedAddresses.value(name)});
     };
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const QString key = u"nodes/%1/"_s.arg(i);
-        add(plan.nodes[i].hostName, key + u"hostName"_s);
-        add(plan.nodes[i].managementHostName, key + u"managementHostName"_s);
+        addName(plan.nodes[i].hostName, key + u"hostName"_s);
+        addName(plan.nodes[i].managementHostName, key + u"managementHostName"_s);
     }
     for (qsizetype i = 0; i < plan.hosts.size(); ++i)
-        add(plan.hosts[i].name, u"hosts/%1/name"_s.arg(i));
-    const ClusterPlan all = withServersOfUrls(plan);
-    for (const DatabaseConnection &connection : all.connections) {
+        addName(plan.hosts[i].name, u"hosts/%1/name"_s.arg(i));
+    const ClusterPlan expandedPlan = withServersOfUrls(plan);
+    for (const DatabaseConnection &connection : expandedPlan.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
-            add(host.name, connectionKey(connection, "host"_L1));
+            addName(host.name, connectionKey(connection, "host"_L1));
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
-        add(plan.eventStore.hbaseMaster.section(u':', 0, 0), u"eventStore/hbaseMaster"_s);
+        addName(plan.eventStore.hbaseMaster.section(u':', 0, 0), u"eventStore/hbaseMaster"_s);
         for (const QString &member : plan.eventStore.zookeeperQuorum)
-            add(member.section(u':', 0, 0), u"eventStore/zookeeperQuorum"_s);
-        add(QUrl(plan.eventStore.hdfs).host(), u"eventStore/hdfs"_s);
+            addName(member.section(u':', 0, 0), u"eventStore/zookeeperQuorum"_s);
+        addName(QUrl(plan.eventStore.hdfs).host(), u"eventStore/hdfs"_s);
     }
     if (plan.deploymentSync.kind == SyncKind::Svn)
-        add(QUrl(plan.deploymentSync.url.trimmed()).host(), u"deploymentSync/url"_s);
+        addName(QUrl(plan.deploymentSync.url.trimmed()).host(), u"deploymentSync/url"_s);
     return names;
 }
 
-/// Whether the name leads where the plan says.
-CheckResult judgeForward(const PlanName &name, const ResolvedName &resolved)
+/// Checks that the name resolves, and that it resolves to its planned address if it has one.
+CheckResult checkForwardLookup(const PlanName &name, const ResolvedName &resolved)
 {
     if (resolved.addresses.isEmpty())
-        return unresolved(name, resolved);
-    const QString found = resolved.addresses.join(", "_L1);
+        return unresolvedNameResult(name, resolved);
+    const QString addressList = resolved.addresses.join(", "_L1);
     if (isLoopbackClash(name, resolved))
         return {ProbeStatus::Skipped, Text::tr("It is this computer itself")};
-    if (!name.planned.isEmpty() && !agrees(name, resolved))
+    if (!name.plannedAddress.isEmpty() && !resolvesToPlannedAddress(name, resolved))
         return {ProbeStatus::Failed,
                 Text::tr("%1 is %2 in the plan, but resolves to %3 on this computer")
-                    .arg(name.name, name.planned, found),
+                    .arg(name.name, name.plannedAddress, addressList),
                 Text::tr("Correct the plan, or the hosts file or name server of this computer")};
-    return {ProbeStatus::Passed, Text::tr("%1 resolves to %2").arg(name.name, found)};
+    return {ProbeStatus::Passed, Text::tr("%1 resolves to %2").arg(name.name, addressList)};
 }
 
-/// Whether its address leads back to it.
-CheckResult judgeReverse(const PlanName &name, const ResolvedName &resolved)
+/// Checks that the reverse DNS entry of the name's first address matches the name.
+CheckResult checkReverseLookup(const PlanName &name, const ResolvedName &resolved)
 {
     if (resolved.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
     const QString address = resolved.addresses.first();
     const QString shortName = name.name.section(u'.', 0, 0);
-    if (resolved.reverse.isEmpty())
+    if (resolved.reverseName.isEmpty())
         return {ProbeStatus::Warned, Text::tr("%1 has no reverse DNS entry").arg(address),
                 Text::tr("HBase and HDFS need it. Add it to the name server, or add the line “%1 "
                          "%2” to the hosts file of each host")
                     .arg(address, name.name)};
-    if (resolved.reverse.compare(name.name, Qt::CaseInsensitive) != 0 &&
-        resolved.reverse.section(u'.', 0, 0).compare(shortName, Qt::CaseInsensitive) != 0)
+    if (resolved.reverseName.compare(name.name, Qt::CaseInsensitive) != 0 &&
+        resolved.reverseName.section(u'.', 0, 0).compare(shortName, Qt::CaseInsensitive) != 0)
         return {
             ProbeStatus::Warned,
             Text::tr("The reverse DNS entry of %1 is %2, not %3")
-                .arg(address, resolved.reverse, name.name),
+                .arg(address, resolved.reverseName, name.name),
             Text::tr(
                 "Put the name from the plan first in the hosts file, or in the reverse DNS entry")};
     return {ProbeStatus::Passed,
-            Text::tr("The reverse DNS entry of %1 is %2").arg(address, resolved.reverse)};
+            Text::tr("The reverse DNS entry of %1 is %2").arg(address, resolved.reverseName)};
 }
 
-/// Whether the name means this machine only, as Debian's line "127.0.1.1 NAME" in /etc/hosts does.
-CheckResult judgeLoopback(const PlanName &name, const ResolvedName &resolved)
+/// Checks that the name is not a loopback name, as Debian's line "127.0.1.1 NAME" in /etc/hosts
+/// makes it.
+CheckResult checkLoopback(const PlanName &name, const ResolvedName &resolved)
 {
-    if (!name.planned.isEmpty() && isLoopback(name.planned))
-        return {
-            ProbeStatus::Warned,
-            Text::tr("In the plan, %1 has the loopback address %2").arg(name.name, name.planned),
-            Text::tr("This is correct only if everything runs on one host")};
+    if (!name.plannedAddress.isEmpty() && isLoopback(name.plannedAddress))
+        return {ProbeStatus::Warned,
+                Text::tr("In the plan, %1 has the loopback address %2")
+                    .arg(name.name, name.plannedAddress),
+                Text::tr("This is correct only if everything runs on one host")};
     if (resolved.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
     if (isLoopbackClash(name, resolved))
@@ -170,10 +179,10 @@ CheckResult judgeLoopback(const PlanName &name, const ResolvedName &resolved)
             ProbeStatus::Failed,
             Text::tr(
                 "%1 resolves to the loopback address %2 on this computer, but is %3 in the plan")
-                .arg(name.name, resolved.addresses.join(", "_L1), name.planned),
+                .arg(name.name, resolved.addresses.join(", "_L1), name.plannedAddress),
             Text::tr("Replace the line of %1 in /etc/hosts with “%2 %1”. Otherwise other hosts "
                      "cannot reach its server")
-                .arg(name.name, name.planned)};
+                .arg(name.name, name.plannedAddress)};
     if (isLoopbackOnly(resolved))
         return {ProbeStatus::Warned,
                 Text::tr("%1 resolves to the loopback address %2")
@@ -183,11 +192,11 @@ CheckResult judgeLoopback(const PlanName &name, const ResolvedName &resolved)
     return {ProbeStatus::Passed, Text::tr("It is not a loopback address")};
 }
 
-const QString kProbe = u"hosts"_s;
-const QString kForward = u"forward"_s;
-const QString kReverse = u"reverse"_s;
-const QString kLoopback = u"loopback"_s;
-const QString kPorts = u"ports"_s;
+const QString kHostsProbe = u"hosts"_s;
+const QString kForwardLookupCheck = u"forward"_s;
+const QString kReverseLookupCheck = u"reverse"_s;
+const QString kLoopbackCheck = u"loopback"_s;
+const QString kPortsCheck = u"ports"_s;
 
 /// Resolves host names for all tasks of one plan, which run in parallel.
 ///
@@ -213,14 +222,14 @@ ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
     if (const Result<QStringList> addresses = resolveName(name, run))
         resolved.addresses = *addresses;
     else
-        resolved.problem = addresses.error().message;
+        resolved.errorText = addresses.error().message;
     resolved.isAnswered = run.remainingMs() > 0;
     if (resolved.isAnswered)
         m_timeoutsInARow = 0;
     else if (!run.isCancelled())
         ++m_timeoutsInARow;
     if (!resolved.addresses.isEmpty())
-        resolved.reverse = resolveAddress(resolved.addresses.first(), run).value_or(QString());
+        resolved.reverseName = resolveAddress(resolved.addresses.first(), run).value_or(QString());
     return resolved;
 }
 
@@ -230,19 +239,20 @@ void testName(const PlanName &name, SharedResolver &resolver, ProbeRun &run)
     if (run.isCancelled())
         return run.skipRest(Text::tr("Stopped"));
     QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(resolved.addresses)}};
-    if (!name.planned.isEmpty())
-        facts.insert(u"planned"_s, name.planned);
-    const CheckResult forward = judgeForward(name, resolved);
-    run.report(kForward, forward.status, forward.summary, forward.hint, facts);
-    const CheckResult reverse = judgeReverse(name, resolved);
-    run.report(kReverse, reverse.status, reverse.summary, reverse.hint,
-               resolved.reverse.isEmpty() ? QJsonObject()
-                                          : QJsonObject{{u"name"_s, run.quoted(resolved.reverse)}});
-    const CheckResult loopback = judgeLoopback(name, resolved);
-    run.report(kLoopback, loopback.status, loopback.summary, loopback.hint);
+    if (!name.plannedAddress.isEmpty())
+        facts.insert(u"planned"_s, name.plannedAddress);
+    const CheckResult forward = checkForwardLookup(name, resolved);
+    run.report(kForwardLookupCheck, forward.status, forward.summary, forward.hint, facts);
+    const CheckResult reverse = checkReverseLookup(name, resolved);
+    run.report(kReverseLookupCheck, reverse.status, reverse.summary, reverse.hint,
+               resolved.reverseName.isEmpty()
+                   ? QJsonObject()
+                   : QJsonObject{{u"name"_s, run.quoted(resolved.reverseName)}});
+    const CheckResult loopback = checkLoopback(name, resolved);
+    run.report(kLoopbackCheck, loopback.status, loopback.summary, loopback.hint);
 }
 
-/// "9443 (Web console and services (HTTPS))" for each.
+/// Formats ports as a comma-separated list, such as "9443 (Web console and services (HTTPS))".
 QString portsText(const QList<EffectivePort> &ports)
 {
     QStringList texts;
@@ -251,7 +261,7 @@ QString portsText(const QList<EffectivePort> &ports)
     return texts.join(", "_L1);
 }
 
-QJsonArray numbersOf(const QList<EffectivePort> &ports)
+QJsonArray portNumbers(const QList<EffectivePort> &ports)
 {
     QJsonArray numbers;
     for (const EffectivePort &port : ports)
@@ -259,15 +269,16 @@ QJsonArray numbersOf(const QList<EffectivePort> &ports)
     return numbers;
 }
 
-/// The folders in which a server of that home may have left its process id.
-qint64 runningServerOf(const NodePlan &node, const QString &launcher)
+/// Returns the process ID of the server that runs in the node's installation folder, or 0. The PID
+/// file is in that folder, or in the subfolder that contains the launcher.
+qint64 runningServerPid(const NodePlan &node, const QString &launcher)
 {
-    if (const qint64 process = serverOf(node.home + u"/wso2carbon.pid"_s))
-        return process;
-    const QString own = launcher.section(u"/bin/"_s, 0, 0);
-    return own == launcher || own.isEmpty()
+    if (const qint64 pid = serverOf(node.home + u"/wso2carbon.pid"_s))
+        return pid;
+    const QString runtimeFolder = launcher.section(u"/bin/"_s, 0, 0);
+    return runtimeFolder == launcher || runtimeFolder.isEmpty()
                ? 0
-               : serverOf(u"%1/%2/wso2carbon.pid"_s.arg(node.home, own));
+               : serverOf(u"%1/%2/wso2carbon.pid"_s.arg(node.home, runtimeFolder));
 }
 
 void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QString &launcher,
@@ -275,18 +286,18 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
 {
     const QList<EffectivePort> taken = takenPorts(ports, node);
     if (taken.isEmpty())
-        return run.report(kPorts, ProbeStatus::Passed,
+        return run.report(kPortsCheck, ProbeStatus::Passed,
                           Text::tr("All %1 ports of %2 are free").arg(ports.size()).arg(node.id));
-    const QJsonObject facts{{u"taken"_s, numbersOf(taken)}};
-    if (const qint64 process = runningServerOf(node, launcher))
-        return run.report(kPorts, ProbeStatus::Warned,
+    const QJsonObject facts{{u"taken"_s, portNumbers(taken)}};
+    if (const qint64 pid = runningServerPid(node, launcher))
+        return run.report(kPortsCheck, ProbeStatus::Warned,
                           Text::tr("%1 is already running (process %2) and uses %3")
-                              .arg(node.id, QString::number(process), portsText(taken)),
+                              .arg(node.id, QString::number(pid), portsText(taken)),
                           Text::tr("Stop it before its files are replaced"), facts);
     const bool isNeeded = std::ranges::any_of(
         taken, [](const EffectivePort &port) { return port.users != "none"_L1; });
     run.report(
-        kPorts, isNeeded ? ProbeStatus::Failed : ProbeStatus::Warned,
+        kPortsCheck, isNeeded ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")
             .arg(node.id, portsText(taken)),
         Text::tr("Find it with “ss -ltnp” and stop it, or use another port or port offset for %1")
@@ -296,12 +307,12 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
 
 ProbeTask nameTask(const PlanName &name, const std::shared_ptr<SharedResolver> &resolver)
 {
-    return {kProbe,
+    return {kHostsProbe,
             name.name,
-            name.where,
-            {{kForward, Text::tr("Name to address")},
-             {kReverse, Text::tr("Address to name")},
-             {kLoopback, Text::tr("Loopback")}},
+            name.planKey,
+            {{kForwardLookupCheck, Text::tr("Name to address")},
+             {kReverseLookupCheck, Text::tr("Address to name")},
+             {kLoopbackCheck, Text::tr("Loopback")}},
             {},
             {},
             [name, resolver](ProbeRun &run) { testName(name, *resolver, run); }};
@@ -315,22 +326,23 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
         tasks.append(nameTask(name, resolver));
     if (input.profile == nullptr)
         return tasks;
-    const QList<QHostAddress> own = QNetworkInterface::allAddresses();
+    const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (!isLocalAddress(node.ip, own))
+        if (!isLocalAddress(node.ip, localAddresses))
             continue;
-        const auto run = [node, launcher = input.profile->launcher,
-                          ports = effectivePorts(*input.profile, input.plan, node)](ProbeRun &now) {
-            testPorts(node, ports, launcher, now);
-        };
-        tasks.append({kProbe,
+        const auto runPortTest =
+            [node, launcher = input.profile->launcher,
+             ports = effectivePorts(*input.profile, input.plan, node)](ProbeRun &probeRun) {
+                testPorts(node, ports, launcher, probeRun);
+            };
+        tasks.append({kHostsProbe,
                       node.ip,
                       u"nodes/%1/ip"_s.arg(i),
-                      {{kPorts, Text::tr("Free ports")}},
+                      {{kPortsCheck, Text::tr("Free ports")}},
                       {},
                       {},
-                      run});
+                      runPortTest});
     }
     return tasks;
 }
@@ -339,7 +351,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
 
 Probe hostsProbe()
 {
-    return {kProbe, Text::tr("Hosts"), hostsTasks};
+    return {kHostsProbe, Text::tr("Hosts"), hostsTasks};
 }
 
 } // namespace das

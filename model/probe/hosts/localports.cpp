@@ -11,18 +11,19 @@ bool isPortTaken(const QString &address, int port)
 {
     if (port < 1 || port > 65535)
         return false;
-    // Java sets SO_REUSEADDR too: connections that have just ended are no obstacle to it.
+    // Java also sets SO_REUSEADDR, so recently closed connections do not count as using the port.
     QTcpSocket socket;
-    const QHostAddress at =
+    const QHostAddress bindAddress =
         address.isEmpty() ? QHostAddress(QHostAddress::Any) : QHostAddress(address);
-    return !socket.bind(at, quint16(port), QAbstractSocket::ReuseAddressHint) &&
+    return !socket.bind(bindAddress, quint16(port), QAbstractSocket::ReuseAddressHint) &&
            socket.error() == QAbstractSocket::AddressInUseError;
 }
 
-bool isLocalAddress(const QString &address, const QList<QHostAddress> &own)
+bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddresses)
 {
-    const QHostAddress wanted(address.trimmed());
-    return !wanted.isNull() && (wanted.isLoopback() || own.contains(wanted));
+    const QHostAddress hostAddress(address.trimmed());
+    return !hostAddress.isNull() &&
+           (hostAddress.isLoopback() || localAddresses.contains(hostAddress));
 }
 
 QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node)

@@ -1,20 +1,23 @@
 #pragma once
 
+/// \file
+/// Finds ports of a node that are already in use on this computer, for the Hosts connection test.
+
 #include "profile/ports.h"
 
 #include <QHostAddress>
 
 namespace das {
 
-/// Whether something on this machine holds the TCP port already: a server could not open it at
-/// `address` (empty: at all addresses). Opens nothing and connects to nothing.
+/// Returns whether a TCP port is already in use at `address` on this computer. An empty address
+/// means all addresses. Only tries to bind the port, and neither listens nor connects.
 bool isPortTaken(const QString &address, int port);
 
-/// Whether the address is a loopback address or among `own`, those of this computer.
-bool isLocalAddress(const QString &address, const QList<QHostAddress> &own);
+/// Returns whether `address` is a loopback address or one of this computer's `localAddresses`.
+bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddresses);
 
-/// The ports of the node that are taken. The cluster port is opened at the node's own address
-/// (facts: clustering, port), the others at all addresses.
+/// Returns the ports of the node that are already in use on this computer. The cluster port is
+/// tested at the node's address (facts: clustering, port), and the others at all addresses.
 QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node);
 
 } // namespace das
