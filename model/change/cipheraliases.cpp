@@ -265,10 +265,10 @@ Result<QList<EditOp>> passwordsToStore(const Entries &tool, const Entries &text,
         EditOp &op = ops.emplaceBack();
         op.id = u"vault.text.found"_s;
         op.verb = EditVerb::Uncomment;
-        op.at = alias->name;
+        op.location = alias->name;
         op.value = passwords->first();
         op.secret = true;
-        op.why = u"The password, until ciphertool.sh has encrypted it"_s;
+        op.reason = u"The password, until ciphertool.sh has encrypted it"_s;
     }
     return ops;
 }
@@ -295,9 +295,9 @@ Result<QList<EditOp>> userStoreAliases(const ProductProfile &profile, const Entr
         EditOp &op = ops.emplaceBack();
         op.id = u"vault.tool.userStore"_s;
         op.verb = EditVerb::Uncomment;
-        op.at = alias;
+        op.location = alias;
         op.value = u"%1%2[@name='%3'],false"_s.arg(file, kUserStore, name);
-        op.why = u"Where ciphertool.sh finds the alias"_s;
+        op.reason = u"Where ciphertool.sh finds the alias"_s;
     }
     return ops;
 }
@@ -317,7 +317,7 @@ void noteSecretsLeft(const ProductProfile &profile, const PackSource &pack,
     for (const QString &path : std::as_const(paths)) {
         for (const QString &name : path.endsWith("/cipher-text.properties"_L1)
                                        ? QStringList()
-                                       : secretsIn(documents.bytes(path)))
+                                       : secretNamesIn(documents.bytes(path)))
             left.append(path.section(u'/', -1) + u": "_s + name);
     }
     if (!left.isEmpty())

@@ -45,7 +45,7 @@ QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
 bool carriesStartFlags(const FileEdits &file, const QStringList &flags)
 {
     return std::ranges::any_of(file.ops, [&flags](const EditOp &op) {
-        return op.verb == EditVerb::JavaOption && flags.contains(op.at.mid(2)); // behind -D
+        return op.verb == EditVerb::JavaOption && flags.contains(op.location.mid(2)); // behind -D
     });
 }
 
@@ -57,7 +57,7 @@ QString noteOnMissing(const FileEdits &file, bool startLineDoesIt)
             .arg(file.path);
     QStringList lines;
     for (const EditOp &op : file.ops)
-        lines.append(op.at + (op.at == kHeapOption ? QString() : u"="_s) +
+        lines.append(op.location + (op.location == kHeapOption ? QString() : u"="_s) +
                      (op.secret ? kMaskedPassword : op.value));
     return Text::tr("%1 is missing from the product pack; set on the node: %2")
         .arg(file.path, lines.join(u", "_s));
@@ -328,7 +328,7 @@ Result<PackChanges::KnownFile *> PackChanges::known(const FileEdits &file)
     const Result<SourceText> source = decodeDocument(file.kind, stock.bytes, name);
     if (!source)
         return tl::unexpected(source.error());
-    if (!secretsIn(stock.bytes).isEmpty())
+    if (!secretNamesIn(stock.bytes).isEmpty())
         stock.mode &= kPrivate;
     return &*m_files.insert(file.path, {stock, FileEditing(file.kind, *source)});
 }

@@ -102,11 +102,12 @@ Result<FileEditing::Step> FileEditing::after(Step step, const EditOp &op) const
     if (!edits)
         return tl::unexpected(edits.error());
     if (edits->isEmpty()) {
-        const bool isKept = m_kind == DocumentKind::CipherText && isEncrypted(step.source, op.at);
+        const bool isKept =
+            m_kind == DocumentKind::CipherText && isEncrypted(step.source, op.location);
         step.keptCipherTexts += isKept ? 1 : 0;
         return step;
     }
-    Change change{op.id, 0, {}, valueAfter(op, *edits), profileText(op.why), op.secret};
+    Change change{op.id, 0, {}, valueAfter(op, *edits), profileText(op.reason), op.secret};
     if (const Result<QString> before = currentValue(m_kind, step.source, op);
         before && !before->isEmpty())
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*before);
@@ -127,13 +128,13 @@ Result<> FileEditing::checkNoAlias(const SourceText &source, const EditOp &op) c
         op.value == kInVault)
         return {};
     EditOp alias = op;
-    alias.at += u"/@svns:secretAlias"_s;
+    alias.location += u"/@svns:secretAlias"_s;
     const Result<QString> name = currentValue(m_kind, source, alias);
     if (!name || name->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "
                          "restore --force`, or remove svns:secretAlias")
-                    .arg(op.at, *name),
+                    .arg(op.location, *name),
                 source.file());
 }
 

@@ -163,8 +163,8 @@ Result<> takeOver(const QString &path, const QByteArray &bytes, const PackSource
     file->before = before.bytes;
     file->isNew = !present->has_value();
     file->isBinary = bytes.contains('\0');
-    const bool isPrivate =
-        path.contains("/security/"_L1) || (!file->isBinary && !secretsIn(file->after).isEmpty());
+    const bool isPrivate = path.contains("/security/"_L1) ||
+                           (!file->isBinary && !secretNamesIn(file->after).isEmpty());
     file->mode = isPrivate ? before.mode & 0700 : before.mode & (file->mode | 0111);
     file->changes.prepend(
         {u"node.like"_s, 0, {}, path.section(u'/', -1), Text::tr("As on %1").arg(peer), false});

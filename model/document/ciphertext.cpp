@@ -7,6 +7,7 @@ namespace das {
 
 namespace {
 
+/// Returns the value stored under `alias`, including any brackets, or an empty string.
 QString storedText(const SourceText &source, const QString &alias)
 {
     QString text;
@@ -17,17 +18,18 @@ QString storedText(const SourceText &source, const QString &alias)
     return text;
 }
 
-/// ciphertool.sh reads up to the first closing bracket, and asks where nothing is between them
+/// Fails for a password that ciphertool.sh cannot encrypt. The tool reads only up to the first
+/// closing bracket, and prompts for the password if the brackets are empty
 /// (facts: vault, ciphertool.sh).
 Result<> checkPlainText(const SourceText &source, const EditOp &op)
 {
     if (op.value.isEmpty())
         return fail(Text::tr("enter a password for %1: Secure Vault does not support empty ones")
-                        .arg(op.at),
+                        .arg(op.location),
                     source.file());
     if (op.value.contains(u']'))
         return fail(Text::tr("choose a password without ] for %1: Secure Vault does not support it")
-                        .arg(op.at),
+                        .arg(op.location),
                     source.file());
     return {};
 }
@@ -36,7 +38,7 @@ Result<> checkPlainText(const SourceText &source, const EditOp &op)
 
 Result<QList<TextEdit>> planCipherTextEdit(const SourceText &source, const EditOp &op)
 {
-    if (isEncrypted(source, op.at))
+    if (isEncrypted(source, op.location))
         return QList<TextEdit>();
     if (const Result<> valid = checkPlainText(source, op); !valid)
         return tl::unexpected(valid.error());
@@ -47,7 +49,7 @@ Result<QList<TextEdit>> planCipherTextEdit(const SourceText &source, const EditO
 
 Result<QString> currentCipherText(const SourceText &source, const EditOp &op)
 {
-    const QString text = storedText(source, op.at);
+    const QString text = storedText(source, op.location);
     const qsizetype open = text.indexOf(u'[');
     const qsizetype close = text.indexOf(u']', open + 1);
     return open < 0 || close < 0 ? text : text.sliced(open + 1, close - open - 1);

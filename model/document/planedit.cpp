@@ -12,23 +12,23 @@ namespace das {
 
 namespace {
 
-/// What a kind of file brings; one row each, in the order of DocumentKind.
-struct KindFunctions {
+/// The functions that implement one file format. kEditors lists them in the order of DocumentKind.
+struct FormatEditor {
     Result<SourceText> (*decode)(const QByteArray &bytes, const QString &file);
-    Result<QList<TextEdit>> (*plan)(const SourceText &source, const EditOp &op);
-    Result<QString> (*current)(const SourceText &source, const EditOp &op);
+    Result<QList<TextEdit>> (*planEdit)(const SourceText &source, const EditOp &op);
+    Result<QString> (*readValue)(const SourceText &source, const EditOp &op);
 };
 
-constexpr std::array kKinds{
-    KindFunctions{decodeXml, planXmlEdit, currentXmlValue},
-    KindFunctions{decodeProperties, planPropertiesEdit, currentPropertiesValue},
-    KindFunctions{decodeShell, planShellEdit, currentShellValue},
-    KindFunctions{decodeProperties, planCipherTextEdit, currentCipherText},
+constexpr std::array kEditors{
+    FormatEditor{decodeXml, planXmlEdit, currentXmlValue},
+    FormatEditor{decodeProperties, planPropertiesEdit, currentPropertiesValue},
+    FormatEditor{decodeShell, planShellEdit, currentShellValue},
+    FormatEditor{decodeProperties, planCipherTextEdit, currentCipherText},
 };
 
-const KindFunctions &functionsOf(DocumentKind kind)
+const FormatEditor &editorFor(DocumentKind kind)
 {
-    return kKinds.at(static_cast<std::size_t>(kind));
+    return kEditors.at(static_cast<std::size_t>(kind));
 }
 
 } // namespace
@@ -39,28 +39,28 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
         return fail(
             Text::tr("is too long; the limit is %1 MB").arg(kMaxDocumentLength / (1024 * 1024)),
             file);
-    Result<SourceText> source = functionsOf(kind).decode(bytes, file);
+    Result<SourceText> source = editorFor(kind).decode(bytes, file);
     if (!source)
         return source;
-    if (const qsizetype nul = source->text().indexOf(QChar()); nul >= 0)
+    if (const qsizetype nulOffset = source->text().indexOf(QChar()); nulOffset >= 0)
         return fail(Text::tr("contains a NUL byte; it is not a text file"), file,
-                    source->lineAt(nul));
+                    source->lineAt(nulOffset));
     return source;
 }
 
 Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
-    if (op.preset == op.value) {
+    if (op.defaultValue == op.value) {
         const Result<QString> current = currentValue(kind, source, op);
         if (current && current->isEmpty())
             return QList<TextEdit>();
     }
-    return functionsOf(kind).plan(source, op);
+    return editorFor(kind).planEdit(source, op);
 }
 
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
-    return functionsOf(kind).current(source, op);
+    return editorFor(kind).readValue(source, op);
 }
 
 } // namespace das

@@ -1,5 +1,11 @@
 #pragma once
 
+/// \file
+/// Edits XML files, Java properties files and shell scripts while preserving every other byte.
+///
+/// decodeDocument() turns bytes into a SourceText, planEdit() translates an EditOp into text
+/// replacements, and SourceText::withEdits() applies them. model/change uses these functions to
+/// configure a node, and model/pack uses them to read the current settings.
 #include "document/sourcetext.h"
 #include "support/result.h"
 
@@ -12,55 +18,81 @@
 
 namespace das {
 
-/// How a file is read and edited.
+/// The file format, which determines how a file is decoded and edited.
 enum class DocumentKind : quint8 { Xml, Properties, Shell, CipherText };
 
+/// The operation that an EditOp performs.
 enum class EditVerb : quint8 {
-    Set,       ///< the value at `at` becomes `value`; `at` must name exactly one place
-    Uncomment, ///< as Set, but a place that stands in a comment is taken out of it first, and one
-               ///< that is nowhere is added
-    Ensure,    ///< XML: the element at `at` says what the fragment `value` says; inserted if absent
-    SetChildren, ///< XML: the element children of `at` are the fragments `items`; added if absent
-    JavaOption,  ///< shell: the java command carries `at`=`value` (at = "-Dname"), or kHeapOption
+    /// Sets the value at `location`, which must match exactly one element, key or variable.
+    Set,
+    /// Sets the value like Set, but first uncomments the entry if it is commented out, or adds the
+    /// entry if it is missing. Shell scripts do not support this operation.
+    Uncomment,
+    /// Merges the XML fragment `value` into the element at `location`, or inserts the fragment if
+    /// the element is missing.
+    Ensure,
+    /// Makes the XML fragments in `items` the only child elements of the element at `location`,
+    /// which is added if it is missing.
+    SetChildren,
+    /// Sets an option of the java command in a shell script. `location` is "-Dname" or kHeapOption.
+    JavaOption,
 };
 
-/// The option of Java whose value follows without =.
+/// Java's option for the maximum heap size. Its value follows directly, without an equals sign.
 inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
 
-/// One change to one file. Values are plain: the editor of the kind escapes them.
+/// Describes one change to one file. Plain values are passed unescaped; the editor escapes them.
 struct EditOp {
+    /// The ID of the edit in the product profile.
     QString id;
     EditVerb verb = EditVerb::Set;
-    QString at;    ///< XML: a path (xmlpath.h); properties: a key; shell: a variable or option
-    QString value; ///< Ensure: an XML fragment, already well-formed
-    QString
-        after; ///< Ensure, Uncomment: path of the sibling behind which to insert; empty: last child
-    QStringList items; ///< SetChildren: XML fragments
+    /// The entry to edit: an XML path (see xmlpath.h), a property key, a shell variable or a Java
+    /// option, depending on the file format.
+    QString location;
+    /// The new value. For EditVerb::Ensure, this is a well-formed XML fragment.
+    QString value;
+    /// The XML path of the sibling after which Ensure and Uncomment insert a missing element. If it
+    /// is empty or matches nothing, the element becomes the last child.
+    QString insertAfter;
+    /// The XML fragments of the child elements, for EditVerb::SetChildren.
+    QStringList items;
+    /// True if the value is a password, which must be masked wherever it is displayed.
     bool secret = false;
-    bool once = false;             ///< Ensure: an element that is there stays as it is
-    std::optional<QString> preset; ///< what the product takes where nothing stands
-    QString why;
+    /// If true, EditVerb::Ensure only inserts a missing element and never changes an existing one.
+    bool keepsExisting = false;
+    /// The value that the product uses if the file has none. An edit that sets this value is
+    /// skipped while the entry is missing or empty.
+    std::optional<QString> defaultValue;
+    /// The untranslated explanation that the user sees next to the change.
+    QString reason;
 
     bool operator==(const EditOp &) const = default;
 };
 
-/// The longest file that is edited; those of the products have a twentieth of it.
+/// The size limit for an editable file, in bytes. The products' files are about 20 times smaller.
 inline constexpr qsizetype kMaxDocumentLength = qsizetype(1024) * 1024;
 
-/// Decodes `bytes` as a file of the kind: by XML declaration, as ISO-8859-1 for properties, as
-/// UTF-8 else. Fails on malformed XML (with its line), a document type with an internal subset, NUL
-/// bytes, and more than kMaxDocumentLength.
+/// Decodes the contents of a file. `file` is the name used in error messages.
+///
+/// XML files are decoded with their declared encoding, properties files as ISO-8859-1, and shell
+/// scripts as UTF-8. Fails if the file is larger than kMaxDocumentLength, contains a NUL byte or is
+/// invalid in its encoding, or if XmlIndex::build() rejects an XML file.
 Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, const QString &file);
 
-/// Where `op` would touch `source`; an empty list means "already so". A place that is missing, or
-/// that stands several times, is an error that names file, path and, where there is one, the line.
+/// Returns the text replacements that apply `op` to `source`, or an empty list if the file already
+/// has the requested value.
+///
+/// Fails if the location is missing or ambiguous, or if the file format does not support the
+/// operation or the value. The error names the file and, where possible, the line.
 Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
-/// The value now at `at` (Set, Uncomment, JavaOption), as the product's parser reads it; empty if
-/// absent.
+/// Returns the current value at `op.location` as the product would read it, or an empty string if
+/// the entry is missing. This applies to the operations Set, Uncomment and JavaOption.
+///
+/// Fails if an XML or shell location is invalid or ambiguous, or if the java command is missing.
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op);
 
-/// `value` as it must stand in the text or in a double-quoted attribute of an XML fragment.
+/// Escapes `value` for use as element text or as a double-quoted attribute in an XML fragment.
 QString escapedForXml(const QString &value);
 
 } // namespace das

@@ -9,11 +9,11 @@ namespace das {
 
 namespace {
 
-/// One line as Java sees it, with the offset of each of its characters.
+/// A line of a properties file after its continuation lines have been joined.
 struct LogicalLine {
     QString text;
-    QList<qsizetype> offsets;
-    qsizetype end = 0; ///< of the last line, before its line end
+    QList<qsizetype> offsets; ///< The file offset of each character of `text`.
+    qsizetype end = 0; ///< The file offset of the line break that ends the last physical line.
 };
 
 bool isSpace(QChar c)
@@ -26,25 +26,25 @@ bool isLineEnd(QChar c)
     return c == u'\n' || c == u'\r';
 }
 
-/// Reads the natural lines that one logical line is made of.
+/// Splits a properties file into logical lines and records the positions of its comments.
 class LineReader {
 public:
     explicit LineReader(QStringView text) : m_text(text) {}
 
-    bool atEnd() const { return m_at >= m_text.size(); }
+    bool atEnd() const { return m_position >= m_text.size(); }
 
-    /// The next line that is neither blank nor a comment; empty at the end of the text.
+    /// Returns the next line that is neither blank nor a comment, or an empty line at end of file.
     LogicalLine next()
     {
         LogicalLine line;
         bool isContinued = false;
         while (!atEnd()) {
-            const qsizetype begin = m_at;
+            const qsizetype begin = m_position;
             skipSpace();
-            const bool isComment =
-                !isContinued && !atEnd() && (m_text[m_at] == u'#' || m_text[m_at] == u'!');
+            const bool isComment = !isContinued && !atEnd() &&
+                                   (m_text[m_position] == u'#' || m_text[m_position] == u'!');
             if (isComment)
-                m_comments.append({begin, naturalLineEnd()});
+                m_comments.append({begin, physicalLineEnd()});
             const bool shouldContinue = takeLine(isComment ? nullptr : &line) && !isComment;
             if (!shouldContinue && !line.offsets.isEmpty())
                 break;
@@ -53,52 +53,54 @@ public:
         return line;
     }
 
-    /// Those that were passed, each from the begin of its line to its line end.
+    /// Returns the spans of the comment lines read so far, without their line breaks.
     const QList<TextSpan> &comments() const { return m_comments; }
 
 private:
     void skipSpace()
     {
-        while (!atEnd() && isSpace(m_text[m_at]))
-            ++m_at;
+        while (!atEnd() && isSpace(m_text[m_position]))
+            ++m_position;
     }
 
-    qsizetype naturalLineEnd() const
+    qsizetype physicalLineEnd() const
     {
-        const auto *const end = std::find_if(m_text.cbegin() + m_at, m_text.cend(), isLineEnd);
+        const auto *const end =
+            std::find_if(m_text.cbegin() + m_position, m_text.cend(), isLineEnd);
         return std::distance(m_text.cbegin(), end);
     }
 
-    /// Takes the rest of the natural line; true if a backslash at its end continues it.
+    /// Consumes the rest of the physical line and appends it to `line`, unless that is null.
+    /// Returns true if a trailing backslash continues the line.
     bool takeLine(LogicalLine *line)
     {
         bool isEscaped = false;
-        for (; !atEnd() && !isLineEnd(m_text[m_at]); ++m_at) {
-            isEscaped = !isEscaped && m_text[m_at] == u'\\';
+        for (; !atEnd() && !isLineEnd(m_text[m_position]); ++m_position) {
+            isEscaped = !isEscaped && m_text[m_position] == u'\\';
             if (line) {
-                line->text += m_text[m_at];
-                line->offsets.append(m_at);
+                line->text += m_text[m_position];
+                line->offsets.append(m_position);
             }
         }
         if (line) {
-            line->end = m_at;
+            line->end = m_position;
             if (isEscaped) {
                 line->text.chop(1);
                 line->offsets.removeLast();
             }
         }
         if (!atEnd())
-            m_at += m_text.sliced(m_at).startsWith("\r\n"_L1) ? 2 : 1;
+            m_position += m_text.sliced(m_position).startsWith("\r\n"_L1) ? 2 : 1;
         return isEscaped;
     }
 
     QStringView m_text;
-    qsizetype m_at = 0;
+    qsizetype m_position = 0;
     QList<TextSpan> m_comments;
 };
 
-/// What a backslash before `c` makes of it.
-QChar escapedAs(QChar c)
+/// Returns the character that the escape sequence of a backslash and `c` represents.
+QChar unescapedCharacter(QChar c)
 {
     switch (c.unicode()) {
     case u't':
@@ -128,12 +130,12 @@ QString unescaped(QStringView text)
             i += 4;
             continue;
         }
-        result += escapedAs(c);
+        result += unescapedCharacter(c);
     }
     return result;
 }
 
-Property propertyOf(const LogicalLine &line)
+Property parseProperty(const LogicalLine &line)
 {
     const QStringView text = line.text;
     qsizetype keyEnd = 0;
@@ -142,12 +144,13 @@ Property propertyOf(const LogicalLine &line)
         keyEnd += text[keyEnd] == u'\\' ? 2 : 1;
     keyEnd = std::min(keyEnd, text.size());
     qsizetype valueBegin = keyEnd;
-    bool hasSign = false;
+    bool hasDelimiter = false;
     while (valueBegin < text.size()) {
-        const bool isSign = !hasSign && (text[valueBegin] == u'=' || text[valueBegin] == u':');
-        if (!isSign && !isSpace(text[valueBegin]))
+        const bool isDelimiter =
+            !hasDelimiter && (text[valueBegin] == u'=' || text[valueBegin] == u':');
+        if (!isDelimiter && !isSpace(text[valueBegin]))
             break;
-        hasSign = hasSign || isSign;
+        hasDelimiter = hasDelimiter || isDelimiter;
         ++valueBegin;
     }
     Property property;
@@ -155,8 +158,9 @@ Property propertyOf(const LogicalLine &line)
     property.value = unescaped(text.sliced(valueBegin));
     property.separator = text.sliced(keyEnd, valueBegin - keyEnd).toString();
     property.begin = line.offsets.first();
-    const qsizetype behind = line.offsets.last() + 1;
-    property.valueSpan = {valueBegin < text.size() ? line.offsets[valueBegin] : behind, line.end};
+    const qsizetype lastCharacterEnd = line.offsets.last() + 1;
+    property.valueSpan = {valueBegin < text.size() ? line.offsets[valueBegin] : lastCharacterEnd,
+                          line.end};
     return property;
 }
 
@@ -165,7 +169,8 @@ QString unicodeEscape(QChar c)
     return u"\\u"_s + QString::number(c.unicode(), 16).toUpper().rightJustified(4, u'0');
 }
 
-/// Characters beyond ASCII are escaped always: Java reads the file as ISO-8859-1, Spark as UTF-8.
+/// Escapes one character for a properties file. Non-ASCII characters are always escaped, because
+/// Java reads the file as ISO-8859-1 and Spark reads it as UTF-8.
 QString escapedCharacter(QChar c)
 {
     switch (c.unicode()) {
@@ -186,12 +191,13 @@ QString escapedCharacter(QChar c)
 
 QString escapedValue(QStringView value, QStringView separator)
 {
-    const bool hasSign = separator.contains(u'=') || separator.contains(u':');
+    const bool hasDelimiter = separator.contains(u'=') || separator.contains(u':');
     QString text;
     for (qsizetype i = 0; i < value.size(); ++i) {
-        const bool wouldSeparate =
-            i == 0 && (value[i] == u' ' || (!hasSign && (value[i] == u'=' || value[i] == u':')));
-        text += wouldSeparate ? u"\\"_s + value[i] : escapedCharacter(value[i]);
+        const bool looksLikeSeparator =
+            i == 0 &&
+            (value[i] == u' ' || (!hasDelimiter && (value[i] == u'=' || value[i] == u':')));
+        text += looksLikeSeparator ? u"\\"_s + value[i] : escapedCharacter(value[i]);
     }
     return text;
 }
@@ -204,15 +210,15 @@ QString escapedKey(QStringView key)
     return text;
 }
 
-QList<Property> named(const QList<Property> &properties, const QString &key)
+QList<Property> propertiesWithKey(const QList<Property> &properties, const QString &key)
 {
-    QList<Property> found;
-    std::copy_if(properties.cbegin(), properties.cend(), std::back_inserter(found),
-                 [&](const Property &each) { return each.key == key; });
-    return found;
+    QList<Property> matches;
+    std::copy_if(properties.cbegin(), properties.cend(), std::back_inserter(matches),
+                 [&](const Property &property) { return property.key == key; });
+    return matches;
 }
 
-/// What stands between keys and values in this file, judged by its last line.
+/// Returns the key-value separator of the file's last property, or "=" if there is none.
 QString usualSeparator(const QList<Property> &properties)
 {
     return properties.isEmpty() || properties.last().separator.isEmpty()
@@ -220,22 +226,23 @@ QString usualSeparator(const QList<Property> &properties)
                : properties.last().separator;
 }
 
-tl::unexpected<Error> ambiguousKey(const SourceText &source, const QList<Property> &found)
+tl::unexpected<Error> duplicateKeyError(const SourceText &source, const QList<Property> &matches)
 {
     QList<qsizetype> offsets;
-    for (const Property &each : found)
-        offsets.append(each.begin);
+    for (const Property &property : matches)
+        offsets.append(property.begin);
     return fail(Text::tr("duplicate key %1 on lines %2; keep one of them")
-                    .arg(found.first().key, lineList(source, offsets)),
+                    .arg(matches.first().key, formatLineNumbers(source, offsets)),
                 source.file(), source.lineAt(offsets.last()));
 }
 
-Result<QList<TextEdit>> setActive(const SourceText &source, const QList<Property> &found,
-                                  const EditOp &op)
+/// Returns the edit that sets a key that is not commented out. Fails if the key is duplicated.
+Result<QList<TextEdit>> setExistingKey(const SourceText &source, const QList<Property> &matches,
+                                       const EditOp &op)
 {
-    if (found.size() > 1)
-        return ambiguousKey(source, found);
-    const Property &property = found.first();
+    if (matches.size() > 1)
+        return duplicateKeyError(source, matches);
+    const Property &property = matches.first();
     if (property.value == op.value)
         return QList<TextEdit>();
     const QString separator = property.separator.isEmpty() ? u"="_s : property.separator;
@@ -244,11 +251,11 @@ Result<QList<TextEdit>> setActive(const SourceText &source, const QList<Property
                                  escapedValue(op.value, separator)}};
 }
 
-/// The comment lines that are this key with one value, and nothing else; each from the begin of its
-/// line to its end.
-QList<Property> hiddenProperties(QStringView text, const QString &key)
+/// Returns the commented-out assignments to `key`. A comment whose value contains whitespace is
+/// treated as prose and ignored. In each result, `begin` to `valueSpan.end` covers the whole line.
+QList<Property> commentedOutProperties(QStringView text, const QString &key)
 {
-    QList<Property> hidden;
+    QList<Property> commentedOut;
     LineReader reader(text);
     while (!reader.atEnd())
         reader.next();
@@ -258,18 +265,18 @@ QList<Property> hiddenProperties(QStringView text, const QString &key)
         const LogicalLine line = LineReader(content).next();
         if (line.offsets.isEmpty())
             continue;
-        const Property property = propertyOf(line);
+        const Property property = parseProperty(line);
         const QStringView value = content.sliced(property.valueSpan.begin);
         if (property.key == key && !property.separator.isEmpty() &&
             std::none_of(value.cbegin(), value.cend(), isSpace))
-            hidden.append(
+            commentedOut.append(
                 {key, property.value, property.separator, span.begin, {span.end, span.end}});
     }
-    return hidden;
+    return commentedOut;
 }
 
-/// Whether a backslash at the very end of the text would swallow a line put behind it.
-bool endsContinued(QStringView text)
+/// Returns true if the text ends with a backslash that would join an appended line to the last one.
+bool endsWithContinuation(QStringView text)
 {
     qsizetype end = text.size();
     end -= text.endsWith("\r\n"_L1) ? 2 : end > 0 && isLineEnd(text.back()) ? 1 : 0;
@@ -279,28 +286,29 @@ bool endsContinued(QStringView text)
     return backslashes % 2 == 1;
 }
 
-TextEdit appended(const SourceText &source, const QString &line)
+TextEdit appendLineEdit(const SourceText &source, const QString &line)
 {
     const QStringView text = source.text();
     const QString newline = source.newline();
-    QString before = text.isEmpty() || text.endsWith(u'\n') ? QString() : newline;
-    if (endsContinued(text))
-        before += newline;
-    return {{text.size(), text.size()}, before + line + newline};
+    QString leadingNewlines = text.isEmpty() || text.endsWith(u'\n') ? QString() : newline;
+    if (endsWithContinuation(text))
+        leadingNewlines += newline;
+    return {{text.size(), text.size()}, leadingNewlines + line + newline};
 }
 
-Result<QList<TextEdit>> uncomment(const SourceText &source, const QList<Property> &properties,
-                                  const EditOp &op)
+Result<QList<TextEdit>> uncommentProperty(const SourceText &source,
+                                          const QList<Property> &properties, const EditOp &op)
 {
-    const QList<Property> hidden = hiddenProperties(source.text(), op.at);
-    if (hidden.size() > 1)
-        return ambiguousKey(source, hidden);
+    const QList<Property> commentedOut = commentedOutProperties(source.text(), op.location);
+    if (commentedOut.size() > 1)
+        return duplicateKeyError(source, commentedOut);
     const QString separator =
-        hidden.isEmpty() ? usualSeparator(properties) : hidden.first().separator;
-    const QString line = escapedKey(op.at) + separator + escapedValue(op.value, separator);
-    if (hidden.isEmpty())
-        return QList<TextEdit>{appended(source, line)};
-    return QList<TextEdit>{{{hidden.first().begin, hidden.first().valueSpan.end}, line}};
+        commentedOut.isEmpty() ? usualSeparator(properties) : commentedOut.first().separator;
+    const QString line = escapedKey(op.location) + separator + escapedValue(op.value, separator);
+    if (commentedOut.isEmpty())
+        return QList<TextEdit>{appendLineEdit(source, line)};
+    return QList<TextEdit>{
+        {{commentedOut.first().begin, commentedOut.first().valueSpan.end}, line}};
 }
 
 } // namespace
@@ -314,21 +322,21 @@ Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditO
 {
     if (op.verb != EditVerb::Set && op.verb != EditVerb::Uncomment)
         return fail(Text::tr("a properties file supports only keys and values"), source.file());
-    if (op.at.isEmpty())
+    if (op.location.isEmpty())
         return fail(Text::tr("the key is missing"), source.file());
     const QList<Property> properties = propertiesOf(source);
-    const QList<Property> found = named(properties, op.at);
-    if (!found.isEmpty())
-        return setActive(source, found, op);
+    const QList<Property> matches = propertiesWithKey(properties, op.location);
+    if (!matches.isEmpty())
+        return setExistingKey(source, matches, op);
     if (op.verb == EditVerb::Uncomment)
-        return uncomment(source, properties, op);
-    return fail(Text::tr("the key %1 is missing").arg(op.at), source.file());
+        return uncommentProperty(source, properties, op);
+    return fail(Text::tr("the key %1 is missing").arg(op.location), source.file());
 }
 
 Result<QString> currentPropertiesValue(const SourceText &source, const EditOp &op)
 {
-    const QList<Property> found = named(propertiesOf(source), op.at);
-    return found.isEmpty() ? QString() : found.last().value;
+    const QList<Property> matches = propertiesWithKey(propertiesOf(source), op.location);
+    return matches.isEmpty() ? QString() : matches.last().value;
 }
 
 QList<Property> propertiesOf(const SourceText &source)
@@ -338,7 +346,7 @@ QList<Property> propertiesOf(const SourceText &source)
     while (!reader.atEnd()) {
         const LogicalLine line = reader.next();
         if (!line.offsets.isEmpty())
-            properties.append(propertyOf(line));
+            properties.append(parseProperty(line));
     }
     return properties;
 }

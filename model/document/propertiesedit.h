@@ -4,21 +4,25 @@
 
 namespace das {
 
-/// One key of a file of properties, as Java reads it; of two with one name the last counts.
+/// One entry of a Java properties file, unescaped. If a key occurs twice, Java uses the last entry.
 struct Property {
     QString key;
     QString value;
-    QString separator;   ///< as written, between key and value
-    qsizetype begin = 0; ///< where the key stands in the text
-    TextSpan valueSpan;  ///< reaches over continuation lines
+    QString separator;   ///< The characters between key and value, exactly as written.
+    qsizetype begin = 0; ///< The offset of the key in the file's text.
+    TextSpan valueSpan;  ///< The span of the value, including any continuation lines.
 };
 
-/// Java properties, by the rules of java.util.Properties.load; spark-defaults.conf is read by the
-/// same rules.
+/// Decodes a Java properties file as ISO-8859-1. The functions in this header follow the rules of
+/// java.util.Properties.load(), which also apply to spark-defaults.conf.
 Result<SourceText> decodeProperties(const QByteArray &bytes, const QString &file);
+/// Implements planEdit() for properties files. Fails if the operation is neither Set nor Uncomment,
+/// if the key is empty or duplicated, or if Set does not find the key.
 Result<QList<TextEdit>> planPropertiesEdit(const SourceText &source, const EditOp &op);
+/// Returns the last value of the key `op.location`, or an empty string if it is missing. Never
+/// fails.
 Result<QString> currentPropertiesValue(const SourceText &source, const EditOp &op);
-/// All keys of the file, in its order.
+/// Returns all entries of the properties file in file order.
 QList<Property> propertiesOf(const SourceText &source);
 
 } // namespace das

@@ -9,67 +9,72 @@ namespace das {
 
 namespace {
 
-/// How the names of secrets end in the products' files: passwords, Amazon's and Hadoop's keys,
-/// Hazelcast's licence, the key of OpenID.
-const QString kSecretName =
+/// A regular expression for the endings of secret names in the products' files. It covers
+/// passwords, Amazon and Hadoop keys, the Hazelcast licence key and the OpenID key.
+const QString kSecretNamePattern =
     u"(?:(?<!salted)password|passwd|passphrase|pass|pwd|secret|token|credentials?|"
     "(?:secret|secret[._-]?access|api|license|associationserver)[._-]?key)"_s;
 
-/// The values of the packs themselves.
-const QStringList kKnownToAll{u"admin"_s,  u"wso2carbon"_s, u"password"_s, u"axis2"_s,
-                              u"tomcat"_s, u"xxxx"_s,       u"changeme"_s};
+/// The publicly known default passwords that ship in the product packs.
+const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s, u"axis2"_s,
+                                    u"tomcat"_s, u"xxxx"_s,       u"changeme"_s};
 
-/// Whether a secret can be in the text at all; long ones mostly hold none, and this is quick.
+/// Returns false if the text cannot contain a secret. This quick test lets most long texts skip
+/// the regular expressions.
 bool mayHoldSecret(QStringView text)
 {
-    constexpr auto packed = [](std::string_view part) {
+    constexpr auto packTrigram = [](std::string_view part) {
         return quint32(part[0] << 16 | part[1] << 8 | part[2]);
     };
-    quint32 last = 0; // three letters, in lower case
+    quint32 trigram = 0; // The last three characters, in lower case.
     for (const QChar c : text) {
-        last = (last << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (last == packed("pas") || last == packed("pwd") || last == packed("sec") ||
-            last == packed("tok") || last == packed("key") || last == packed("cre"))
+        trigram = (trigram << 8 | (c.cell() | 0x20)) & 0xffffff;
+        if (trigram == packTrigram("pas") || trigram == packTrigram("pwd") ||
+            trigram == packTrigram("sec") || trigram == packTrigram("tok") ||
+            trigram == packTrigram("key") || trigram == packTrigram("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
 }
 
-/// What a secret looks like, one kind of notation each; the group "value" is masked.
-QStringList notations()
+/// Returns one regular expression for each syntax in which a secret can be written. The capture
+/// group "value" is the secret.
+QStringList secretPatternTexts()
 {
-    const QString name = u"(?<name>[\\w:.-]*"_s + kSecretName + u')';
+    const QString name = u"(?<name>[\\w:.-]*"_s + kSecretNamePattern + u')';
     const QString text = uR"((?=\s*[^\s<])[^<]+)"_s;
-    const QString quoted = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
-    // the tag of <Property name="password">, up to its name
-    const QString named = uR"(<[\w:.-]+(?=\s[^<>]*(?:name|key|id)\s*=\s*["'](?<name>[^"'<>]*)"_s +
-                          kSecretName + uR"()["']))"_s;
+    const QString quotedValue = uR"(\s*=\s*(?<quote>["'])(?<value>[^<]+?)\k<quote>)"_s;
+    // Matches a start tag such as <Property name="password"> up to the end of the element name.
+    const QString namedPropertyTag =
+        uR"(<[\w:.-]+(?=\s[^<>]*(?:name|key|id)\s*=\s*["'](?<name>[^"'<>]*)"_s +
+        kSecretNamePattern + uR"()["']))"_s;
     return {
-        // <SvnPassword>value</SvnPassword>, also with attributes
+        // Matches element text: <SvnPassword>value</SvnPassword>, with or without attributes.
         u"<(?:!--)?"_s + name + uR"((?:\s[^<>]*)?(?<!/)>(?<value><!\[CDATA\[.*?(?:\]\]>|\z)|)"_s +
             text + u')',
-        // <Property name="password">value</Property>
-        named + uR"([^<>]*(?<!/)>(?<value>)"_s + text + u')',
-        // <property name="password" value="value"/>
-        named + uR"([^<>]*?\bvalue)"_s + quoted,
-        // keystorePass="value", password='value'
-        uR"(\b)"_s + name + quoted,
-        // jdbc:...?user=x&password=value, &trustStorePassword=value, <properties>password=value
+        // Matches the text of a named property: <Property name="password">value</Property>
+        namedPropertyTag + uR"([^<>]*(?<!/)>(?<value>)"_s + text + u')',
+        // Matches a value attribute: <property name="password" value="value"/>
+        namedPropertyTag + uR"([^<>]*?\bvalue)"_s + quotedValue,
+        // Matches a password attribute: keystorePass="value" or password='value'
+        uR"(\b)"_s + name + quotedValue,
+        // Matches a parameter: jdbc:...?user=x&password=value or <properties>password=value
         u"[?&;>(,]"_s + name + uR"(=(?<value>[^&;<>"'\s]+))"_s,
-        // http://user:value@host
+        // Matches the password in a URL: http://user:value@host
         uR"(://[^\s/:@"'<>]*:(?<value>[^\s/"'<>]+)@)"_s,
-        // jdbc:oracle:thin:user/value@host
+        // Matches the password in an Oracle JDBC URL: jdbc:oracle:thin:user/value@host
         uR"(jdbc:oracle:\w+:[^\s/@"'<>]+/(?<value>[^\s"'<>@]+)@)"_s,
-        // -Djavax.net.ssl.keystorePassword=value
+        // Matches a Java system property: -Djavax.net.ssl.keystorePassword=value
         u"-D"_s + name + uR"(=(?<value>[^\s"'<>]+))"_s,
-        // some.password = value, in a properties file or a script
+        // Matches an assignment in a properties file or script: some.password = value
         uR"(^[ \t#!]*(?:export[ \t]+)?)"_s + name +
             uR"([ \t]*[=:][ \t]*(?!\S+\.xml//)(?<value>[^\s"'<][^\r\n]*))"_s,
-        // some.password value, in one of Spark
+        // Matches a space-separated entry in a Spark configuration file: some.password value
         uR"(^[ \t#!]*(?=[\w-]+\.))"_s + name + uR"([ \t]+(?<value>[^\s"'<=:][^\r\n]*))"_s,
-        // any.alias=[value], in the file of Secure Vault
+        // Matches an entry in Secure Vault's cipher-text.properties: any.alias=[value]
         uR"(^[ \t#!]*(?<name>[\w.-]+)[ \t]*[=:][ \t]*\[(?<value>[^\s"'\]][^\r\n]*)\]\s*?$)"_s,
-        // <!-- the old password was value -->: which word it is, nobody can tell
+        // Matches prose in an XML comment: <!-- the old password was value -->. Any following word
+        // could be the password, so the rest of the comment is masked.
         uR"(<!--[^<>]*?\b(?:password|passwd|passphrase|pwd)\b\s*(?<value>[^\s<>][^<>]*?))"
         uR"((?=\s*(?:--+>|<|\z)))"_s,
     };
@@ -78,13 +83,13 @@ QStringList notations()
 const QList<QRegularExpression> &secretPatterns()
 {
     static const QList<QRegularExpression> patterns = [] {
-        QList<QRegularExpression> all;
-        for (const QString &notation : notations())
-            all.append(
-                QRegularExpression(notation, QRegularExpression::CaseInsensitiveOption |
-                                                 QRegularExpression::MultilineOption |
-                                                 QRegularExpression::DotMatchesEverythingOption));
-        return all;
+        QList<QRegularExpression> compiled;
+        for (const QString &patternText : secretPatternTexts())
+            compiled.append(QRegularExpression(patternText,
+                                               QRegularExpression::CaseInsensitiveOption |
+                                                   QRegularExpression::MultilineOption |
+                                                   QRegularExpression::DotMatchesEverythingOption));
+        return compiled;
     }();
     return patterns;
 }
@@ -98,41 +103,44 @@ QString withPasswordsMasked(const QString &text)
     QString masked = text;
     for (const QRegularExpression &pattern : secretPatterns()) {
         QString result;
-        qsizetype copied = 0;
+        qsizetype copiedUpTo = 0;
         for (const QRegularExpressionMatch &match : pattern.globalMatch(masked)) {
-            const qsizetype breaks = match.capturedView(u"value").count(u'\n');
-            result += QStringView(masked).mid(copied, match.capturedStart(u"value") - copied);
-            result += kMaskedPassword + QString(breaks, u'\n');
-            copied = match.capturedEnd(u"value");
+            const qsizetype lineBreakCount = match.capturedView(u"value").count(u'\n');
+            result +=
+                QStringView(masked).mid(copiedUpTo, match.capturedStart(u"value") - copiedUpTo);
+            result += kMaskedPassword + QString(lineBreakCount, u'\n');
+            copiedUpTo = match.capturedEnd(u"value");
         }
-        masked = result + masked.mid(copied);
+        masked = result + masked.mid(copiedUpTo);
     }
     return masked;
 }
 
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 {
-    // What the part begins in is told by the tag before it, or by that round a CDATA section.
-    qsizetype tag = begin;
+    // The range may begin inside a password, so masking starts at the preceding tag. For a CDATA
+    // section, that is the tag of the enclosing element.
+    qsizetype tagOffset = begin;
     do
-        tag = tag > 0 ? text.lastIndexOf(u'<', tag - 1) : -1;
-    while (tag > 0 && text.sliced(tag).startsWith("<![CDATA["_L1));
-    const qsizetype from = tag < 0 ? begin : tag;
-    const QString masked = withPasswordsMasked(text.sliced(from, end - from).toString());
-    qsizetype skipped = 0;
-    for (auto breaks = text.sliced(from, begin - from).count(u'\n'); breaks > 0; --breaks)
-        skipped = masked.indexOf(u'\n', skipped) + 1;
-    return masked.sliced(skipped);
+        tagOffset = tagOffset > 0 ? text.lastIndexOf(u'<', tagOffset - 1) : -1;
+    while (tagOffset > 0 && text.sliced(tagOffset).startsWith("<![CDATA["_L1));
+    const qsizetype maskBegin = tagOffset < 0 ? begin : tagOffset;
+    const QString masked = withPasswordsMasked(text.sliced(maskBegin, end - maskBegin).toString());
+    qsizetype rangeOffset = 0;
+    for (auto lineBreakCount = text.sliced(maskBegin, begin - maskBegin).count(u'\n');
+         lineBreakCount > 0; --lineBreakCount)
+        rangeOffset = masked.indexOf(u'\n', rangeOffset) + 1;
+    return masked.sliced(rangeOffset);
 }
 
 bool isSecretName(const QString &name)
 {
-    static const QRegularExpression secret(u"^[\\w.-]*"_s + kSecretName + u'$',
+    static const QRegularExpression secret(u"^[\\w.-]*"_s + kSecretNamePattern + u'$',
                                            QRegularExpression::CaseInsensitiveOption);
     return secret.match(name).hasMatch();
 }
 
-QStringList secretsIn(const QByteArray &file)
+QStringList secretNamesIn(const QByteArray &file)
 {
     static const QRegularExpression comment(u"<!--.*?-->|^[ \\t]*#[^\\r\\n]*"_s,
                                             QRegularExpression::MultilineOption |
@@ -141,9 +149,10 @@ QStringList secretsIn(const QByteArray &file)
     QStringList names;
     for (const QRegularExpression &pattern : secretPatterns()) {
         for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {
-            const QString known = match.captured(u"name");
-            const QString name = known.isEmpty() ? u"URL"_s : known;
-            if (!kKnownToAll.contains(match.captured(u"value").trimmed()) && !names.contains(name))
+            const QString capturedName = match.captured(u"name");
+            const QString name = capturedName.isEmpty() ? u"URL"_s : capturedName;
+            if (!kDefaultPasswords.contains(match.captured(u"value").trimmed()) &&
+                !names.contains(name))
                 names.append(name);
         }
     }

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Detects and masks passwords in configuration text. model/change and the review page use it to
+/// keep passwords out of diffs, and model/work uses it to keep them out of stored snapshots.
 #include "support/literals.h"
 
 #include <QString>
@@ -7,21 +10,22 @@
 
 namespace das {
 
-/// What stands for a password in everything that is shown: always eight characters.
+/// The placeholder that is displayed instead of a password, whatever the password's length.
 inline const QString kMaskedPassword = u"********"_s;
 
-/// `text` with the value of every password and other secret replaced by kMaskedPassword, in
-/// comments and URLs too; line breaks stay.
+/// Returns `text` with every password and other secret replaced by kMaskedPassword, including
+/// secrets in comments and URLs. Line breaks are preserved, so line numbers stay valid.
 QString withPasswordsMasked(const QString &text);
 
-/// The same of a part of `text` that begins with a line, which may be one within a password.
+/// Returns the range [begin, end) of `text` with its secrets masked. `begin` must be the start of a
+/// line, which may lie inside a multi-line password.
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end);
 
-/// Whether the products call a secret so, such as "ConnectionPassword".
+/// Returns true if `name` is the name of a secret setting, such as "ConnectionPassword".
 bool isSecretName(const QString &name);
 
-/// What the secrets are called that a file holds. Those in comments do not count, nor those that
-/// every pack holds, since everybody knows them.
-QStringList secretsIn(const QByteArray &file);
+/// Returns the names of the secrets in the file contents, using "URL" for a password inside a URL.
+/// Secrets in comments and the publicly known default passwords are ignored.
+QStringList secretNamesIn(const QByteArray &file);
 
 } // namespace das

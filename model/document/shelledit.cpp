@@ -14,79 +14,83 @@ namespace das {
 
 namespace {
 
-/// The class that the launchers start: the one command that holds it is the java command
-/// (facts: launcher, flags).
+/// The main class of the server. The command in the start script that names this class is the java
+/// command (facts: launcher, flags).
 constexpr auto kMainClass = "org.wso2.carbon.bootstrap.Bootstrap"_L1;
 
-/// A value in a script.
-struct ShellPlace {
+/// The position and the current value of a variable or Java option in a script.
+struct ShellSetting {
     TextSpan valueSpan;
     ShellWord value;
-    bool isWholeWord = false; ///< the option's name stands inside of quotes, too
+    /// True if `valueSpan` also covers the option's name, so the whole word must be replaced.
+    bool isWholeWord = false;
 };
 
-tl::unexpected<Error> ambiguousWord(const SourceText &source, const QString &at,
-                                    const QList<qsizetype> &offsets)
+tl::unexpected<Error> duplicateSettingError(const SourceText &source, const QString &name,
+                                            const QList<qsizetype> &offsets)
 {
-    return fail(
-        Text::tr("duplicate %1 on lines %2; keep one of them").arg(at, lineList(source, offsets)),
-        source.file(), source.lineAt(offsets.first()));
+    return fail(Text::tr("duplicate %1 on lines %2; keep one of them")
+                    .arg(name, formatLineNumbers(source, offsets)),
+                source.file(), source.lineAt(offsets.first()));
 }
 
-/// Whether a backslash at the end of the line before makes this line a part of it.
+/// Returns true if the line at `begin` continues a previous line that ends with a backslash.
 bool isContinuation(QStringView text, qsizetype begin)
 {
     if (begin < 2)
         return false;
-    const qsizetype previous = lineBegin(text, begin - 1);
-    if (text.sliced(previous).trimmed().startsWith(u'#'))
+    const qsizetype previousLineBegin = lineBegin(text, begin - 1);
+    if (text.sliced(previousLineBegin).trimmed().startsWith(u'#'))
         return false;
     qsizetype backslashes = 0;
-    while (begin - 2 - backslashes >= previous && text[begin - 2 - backslashes] == u'\\')
+    while (begin - 2 - backslashes >= previousLineBegin && text[begin - 2 - backslashes] == u'\\')
         ++backslashes;
     return backslashes % 2 == 1;
 }
 
-/// The assignment at the begin of this line, if that is all that the line holds.
-std::optional<ShellPlace> assignmentAt(QStringView text, qsizetype begin, QStringView name,
-                                       bool mayExport)
+/// Parses the line at `begin` as an assignment to the variable `name`. Returns nullopt unless the
+/// line consists of that assignment and an optional comment.
+std::optional<ShellSetting> assignmentAt(QStringView text, qsizetype begin, QStringView name,
+                                         bool allowsExportPrefix)
 {
-    qsizetype at = begin;
-    if (mayExport && text.sliced(at).startsWith("export "_L1))
-        at += 7;
-    if (!text.sliced(at).startsWith(name) || isContinuation(text, begin))
+    qsizetype offset = begin;
+    if (allowsExportPrefix && text.sliced(offset).startsWith("export "_L1))
+        offset += 7;
+    if (!text.sliced(offset).startsWith(name) || isContinuation(text, begin))
         return std::nullopt;
-    at += name.size();
-    if (at >= text.size() || text[at] != u'=')
+    offset += name.size();
+    if (offset >= text.size() || text[offset] != u'=')
         return std::nullopt;
-    const std::optional<ShellWord> value = shellWordAt(text, at + 1);
+    const std::optional<ShellWord> value = shellWordAt(text, offset + 1);
     if (!value)
         return std::nullopt;
     const QStringView rest =
         text.sliced(value->span.end, lineEnd(text, value->span.end) - value->span.end).trimmed();
     if (!rest.isEmpty() && !rest.startsWith(u'#'))
         return std::nullopt;
-    return ShellPlace{value->span, *value, false};
+    return ShellSetting{value->span, *value, false};
 }
 
-Result<std::optional<ShellPlace>> findVariable(const SourceText &source, const QString &at)
+/// Finds the unindented assignment to a variable, or returns nullopt if there is none. Fails if the
+/// name is invalid or is assigned more than once.
+Result<std::optional<ShellSetting>> findVariable(const SourceText &source, const QString &name)
 {
     static const QRegularExpression variable(u"\\A(export )?[A-Za-z_][A-Za-z0-9_]*\\z"_s);
-    if (!variable.match(at).hasMatch())
-        return fail(Text::tr("%1 is not a valid variable name").arg(at), source.file());
-    const bool mayExport = !at.startsWith("export "_L1);
+    if (!variable.match(name).hasMatch())
+        return fail(Text::tr("%1 is not a valid variable name").arg(name), source.file());
+    const bool allowsExportPrefix = !name.startsWith("export "_L1);
     const QStringView text = source.text();
-    QList<ShellPlace> places;
+    QList<ShellSetting> candidates;
     QList<qsizetype> offsets;
     for (qsizetype begin = 0; begin < text.size(); begin = nextLine(text, begin)) {
-        if (const auto place = assignmentAt(text, begin, at, mayExport)) {
-            places.append(*place);
+        if (const auto setting = assignmentAt(text, begin, name, allowsExportPrefix)) {
+            candidates.append(*setting);
             offsets.append(begin);
         }
     }
-    if (places.size() > 1)
-        return ambiguousWord(source, at, offsets);
-    return places.isEmpty() ? std::nullopt : std::optional(places.first());
+    if (candidates.size() > 1)
+        return duplicateSettingError(source, name, offsets);
+    return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
 }
 
 /// The words of the java command up to the main class.
@@ -95,29 +99,29 @@ struct JavaCommand {
     ShellWord mainClass;
 };
 
-/// The command that begins at `begin`: words of lines that backslashes join. nullopt if it is not
-/// the java command, or cannot be read.
+/// Parses the command at `begin`, including its continuation lines. Returns nullopt if it is not
+/// the java command or cannot be parsed.
 std::optional<JavaCommand> javaCommandAt(QStringView text, qsizetype begin)
 {
     JavaCommand command;
-    for (qsizetype at = begin; at < text.size();) {
-        if (isBlank(text[at])) {
-            ++at;
+    for (qsizetype offset = begin; offset < text.size();) {
+        if (isBlank(text[offset])) {
+            ++offset;
             continue;
         }
-        if (text.sliced(at).startsWith("\\\n"_L1)) {
-            at += 2;
+        if (text.sliced(offset).startsWith("\\\n"_L1)) {
+            offset += 2;
             continue;
         }
-        const std::optional<ShellWord> word = shellWordAt(text, at);
-        if (!word || word->span.end == at)
+        const std::optional<ShellWord> word = shellWordAt(text, offset);
+        if (!word || word->span.end == offset)
             return std::nullopt;
         if (word->text == kMainClass) {
             command.mainClass = *word;
             return command;
         }
         command.options.append(*word);
-        at = word->span.end;
+        offset = word->span.end;
     }
     return std::nullopt;
 }
@@ -144,83 +148,87 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
         return fail(Text::tr("the java command that starts %1 is missing").arg(kMainClass),
                     source.file());
     if (commands.size() > 1)
-        return ambiguousWord(source, kMainClass, offsets);
+        return duplicateSettingError(source, kMainClass, offsets);
     return commands.first();
 }
 
-/// Where the option's value stands in its word.
-ShellPlace optionPlace(QStringView text, const ShellWord &word, const QString &at)
+/// Locates the value within a shell word of the form `-Dname=value`.
+ShellSetting optionSetting(QStringView text, const ShellWord &word, const QString &name)
 {
-    const QString prefix = at + u'=';
-    ShellPlace place{word.span, word, true};
-    place.value.text = word.text.sliced(std::min(prefix.size(), word.text.size()));
+    const QString prefix = name + u'=';
+    ShellSetting setting{word.span, word, true};
+    setting.value.text = word.text.sliced(std::min(prefix.size(), word.text.size()));
     if (text.sliced(word.span.begin).startsWith(prefix)) {
-        place.valueSpan.begin += prefix.size();
-        place.isWholeWord = false;
+        setting.valueSpan.begin += prefix.size();
+        setting.isWholeWord = false;
     }
-    return place;
+    return setting;
 }
 
-Result<std::optional<ShellPlace>> findOption(const SourceText &source, const JavaCommand &command,
-                                             const QString &at)
+Result<std::optional<ShellSetting>> findOption(const SourceText &source, const JavaCommand &command,
+                                               const QString &name)
 {
-    QList<ShellPlace> places;
+    QList<ShellSetting> candidates;
     QList<qsizetype> offsets;
     for (const ShellWord &word : command.options) {
-        if (word.text != at && !word.text.startsWith(at + u'='))
+        if (word.text != name && !word.text.startsWith(name + u'='))
             continue;
-        places.append(optionPlace(source.text(), word, at));
+        candidates.append(optionSetting(source.text(), word, name));
         offsets.append(word.span.begin);
     }
-    if (places.size() > 1)
-        return ambiguousWord(source, at, offsets);
-    return places.isEmpty() ? std::nullopt : std::optional(places.first());
+    if (candidates.size() > 1)
+        return duplicateSettingError(source, name, offsets);
+    return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
 }
 
 QString quotedWhereNeeded(const QString &value)
 {
-    static const QRegularExpression plain(u"\\A[A-Za-z0-9_./:,=@%+-]*\\z"_s);
-    return plain.match(value).hasMatch() ? value : quotedForShell(value);
+    static const QRegularExpression safeCharacters(u"\\A[A-Za-z0-9_./:,=@%+-]*\\z"_s);
+    return safeCharacters.match(value).hasMatch() ? value : quotedForShell(value);
 }
 
-/// A line of its own before the main class, or a word before it where it shares its line.
-TextEdit newOption(const SourceText &source, const JavaCommand &command, const QString &option)
+/// Returns the edit that inserts `option` before the main class. The option gets its own line if
+/// the main class starts a line.
+TextEdit insertOptionEdit(const SourceText &source, const JavaCommand &command,
+                          const QString &option)
 {
     const QStringView text = source.text();
-    const qsizetype main = command.mainClass.span.begin;
-    if (!startsLine(text, main) || command.options.isEmpty())
-        return {{main, main}, option + u' '};
-    const qsizetype begin = lineBegin(text, main);
-    const QStringView indentation = indentationAt(text, main);
+    const qsizetype mainClassOffset = command.mainClass.span.begin;
+    if (!startsLine(text, mainClassOffset) || command.options.isEmpty())
+        return {{mainClassOffset, mainClassOffset}, option + u' '};
+    const qsizetype begin = lineBegin(text, mainClassOffset);
+    const QStringView indentation = indentationAt(text, mainClassOffset);
     return {{begin, begin},
             (indentation.isEmpty() ? u"    "_s : indentation.toString()) + option + u" \\\n"_s};
 }
 
-/// Where the size stands that -Xmx or -Xms gives the server: in the java command or in one of its
-/// variables, the last one (facts: launcher, heap size). Nothing where only the shell can tell it.
-std::optional<TextSpan> heapValue(const SourceText &source, const JavaCommand &command,
-                                  const QString &option)
+/// Returns the span of the size that follows `option` (-Xmx or -Xms). The last occurrence counts,
+/// either in the java command or in a variable that it expands (facts: launcher, heap size).
+/// Returns nullopt if the option is missing or its value cannot be determined without a shell.
+std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCommand &command,
+                                         const QString &option)
 {
     const QString text = source.text().toString();
     static const QRegularExpression size(u"\\G[0-9]+[kKmMgG]?(?=[\"']?(\\s|;|\\z))"_s);
     static const QRegularExpression variable(uR"(\$\{?(\w+))"_s);
-    QList<qsizetype> places;
+    QList<qsizetype> candidates;
     for (const ShellWord &word : command.options) {
-        const QString written = text.sliced(word.span.begin, word.span.end - word.span.begin);
-        if (written.contains(option))
-            places = {word.span.begin + written.indexOf(option) + option.size()};
-        const QString name = variable.match(written).captured(1);
-        if (name.isEmpty() || written.startsWith(u'-')) // a part of another option
+        const QString wordText = text.sliced(word.span.begin, word.span.end - word.span.begin);
+        if (wordText.contains(option))
+            candidates = {word.span.begin + wordText.indexOf(option) + option.size()};
+        const QString name = variable.match(wordText).captured(1);
+        if (name.isEmpty() || wordText.startsWith(u'-')) // The variable is part of another option.
             continue;
-        const QRegularExpression given(uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
-                                       QRegularExpression::MultilineOption);
-        QList<qsizetype> ofVariable;
-        for (const QRegularExpressionMatch &match : given.globalMatch(text))
-            ofVariable.append(match.capturedEnd());
-        places = ofVariable.isEmpty() ? places : ofVariable;
+        const QRegularExpression assignmentPattern(
+            uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
+            QRegularExpression::MultilineOption);
+        QList<qsizetype> offsetsInVariable;
+        for (const QRegularExpressionMatch &match : assignmentPattern.globalMatch(text))
+            offsetsInVariable.append(match.capturedEnd());
+        candidates = offsetsInVariable.isEmpty() ? candidates : offsetsInVariable;
     }
     const QRegularExpressionMatch value =
-        places.size() == 1 ? size.match(text, places.first()) : QRegularExpressionMatch();
+        candidates.size() == 1 ? size.match(text, candidates.first()) : QRegularExpressionMatch();
     return value.hasMatch() ? std::optional(TextSpan{value.capturedStart(), value.capturedEnd()})
                             : std::nullopt;
 }
@@ -230,71 +238,71 @@ QString textAt(const SourceText &source, const std::optional<TextSpan> &span)
     return span ? source.text().sliced(span->begin, span->end - span->begin).toString() : QString();
 }
 
-/// Where it cannot be changed in its place, one more follows: Java takes the last.
+/// Returns the edit that sets the maximum heap size. If the existing -Xmx value cannot be replaced,
+/// a second option is appended, because Java uses the last one.
 Result<QList<TextEdit>> planHeapSize(const SourceText &source, const EditOp &op)
 {
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    const std::optional<TextSpan> value = heapValue(source, *command, op.at);
+    const std::optional<TextSpan> value = findHeapSizeSpan(source, *command, op.location);
     if (value && textAt(source, value) == op.value)
         return QList<TextEdit>();
     if (megabytesOf(op.value) == 0)
         return fail(Text::tr("Enter a heap size such as 4g or 2048m"), source.file());
-    const std::optional<TextSpan> least = heapValue(source, *command, u"-Xms"_s);
-    for (const ShellWord &word : least ? QList<ShellWord>() : command->options) {
-        if (source.text()
-                .sliced(word.span.begin)
-                .startsWith(u"-Xms")) // Java may not start with less
+    const std::optional<TextSpan> initialHeapSpan = findHeapSizeSpan(source, *command, u"-Xms"_s);
+    // Java does not start if -Xmx is below -Xms, so the value of -Xms must be known.
+    for (const ShellWord &word : initialHeapSpan ? QList<ShellWord>() : command->options) {
+        if (source.text().sliced(word.span.begin).startsWith(u"-Xms"))
             return fail(Text::tr("-Xms is not a number here; change the heap size in this file"),
                         source.file(), source.lineAt(word.span.begin));
     }
-    if (megabytesOf(textAt(source, least)) > megabytesOf(op.value))
+    if (megabytesOf(textAt(source, initialHeapSpan)) > megabytesOf(op.value))
         return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
-                        .arg(u"-Xms"_s + textAt(source, least)),
-                    source.file(), source.lineAt(least->begin));
+                        .arg(u"-Xms"_s + textAt(source, initialHeapSpan)),
+                    source.file(), source.lineAt(initialHeapSpan->begin));
     return QList<TextEdit>{value ? TextEdit{*value, op.value}
-                                 : newOption(source, *command, op.at + op.value)};
+                                 : insertOptionEdit(source, *command, op.location + op.value)};
 }
 
 Result<QList<TextEdit>> planJavaOption(const SourceText &source, const EditOp &op)
 {
-    if (op.at == kHeapOption)
+    if (op.location == kHeapOption)
         return planHeapSize(source, op);
     static const QRegularExpression option(u"\\A-D[A-Za-z0-9_.-]+\\z"_s);
-    if (!option.match(op.at).hasMatch())
-        return fail(Text::tr("%1 is not a valid Java option; use the form -Dname").arg(op.at),
+    if (!option.match(op.location).hasMatch())
+        return fail(Text::tr("%1 is not a valid Java option; use the form -Dname").arg(op.location),
                     source.file());
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    const auto place = findOption(source, *command, op.at);
-    if (!place)
-        return tl::unexpected(place.error());
-    const QString written = op.at + u'=' + quotedWhereNeeded(op.value);
-    if (!*place)
-        return QList<TextEdit>{newOption(source, *command, written)};
-    const ShellPlace &found = **place;
-    if (found.value.isLiteral && found.value.text == op.value)
+    const auto setting = findOption(source, *command, op.location);
+    if (!setting)
+        return tl::unexpected(setting.error());
+    const QString wordText = op.location + u'=' + quotedWhereNeeded(op.value);
+    if (!*setting)
+        return QList<TextEdit>{insertOptionEdit(source, *command, wordText)};
+    const ShellSetting &existing = **setting;
+    if (existing.value.isLiteral && existing.value.text == op.value)
         return QList<TextEdit>();
     return QList<TextEdit>{
-        {found.valueSpan, found.isWholeWord ? written : quotedWhereNeeded(op.value)}};
+        {existing.valueSpan, existing.isWholeWord ? wordText : quotedWhereNeeded(op.value)}};
 }
 
 Result<QList<TextEdit>> planVariable(const SourceText &source, const EditOp &op)
 {
-    const auto place = findVariable(source, op.at);
-    if (!place)
-        return tl::unexpected(place.error());
-    if (!*place)
-        return fail(Text::tr("the line %1= is missing").arg(op.at), source.file());
-    const ShellPlace &found = **place;
-    if (found.value.isLiteral && found.value.text == op.value)
+    const auto setting = findVariable(source, op.location);
+    if (!setting)
+        return tl::unexpected(setting.error());
+    if (!*setting)
+        return fail(Text::tr("the line %1= is missing").arg(op.location), source.file());
+    const ShellSetting &existing = **setting;
+    if (existing.value.isLiteral && existing.value.text == op.value)
         return QList<TextEdit>();
-    return QList<TextEdit>{{found.valueSpan, quotedForShell(op.value)}};
+    return QList<TextEdit>{{existing.valueSpan, quotedForShell(op.value)}};
 }
 
-Result<QList<TextEdit>> planVerb(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> planUnverifiedEdit(const SourceText &source, const EditOp &op)
 {
     switch (op.verb) {
     case EditVerb::Set:
@@ -309,18 +317,18 @@ Result<QList<TextEdit>> planVerb(const SourceText &source, const EditOp &op)
     return fail(Text::tr("a shell script supports only variables and Java options"), source.file());
 }
 
-/// The edits, if they do what they are for. Scripts are not parsed whole: quotes that reach over
-/// from other lines can make of a line something else than it looks like.
-Result<QList<TextEdit>> ifReadBack(const SourceText &source, const EditOp &op,
-                                   const QList<TextEdit> &edits)
+/// Returns `edits` if applying them really sets the requested value, and fails otherwise. The
+/// script is not fully parsed, so a quote opened on another line can change the meaning of a line.
+Result<QList<TextEdit>> verifyEdits(const SourceText &source, const EditOp &op,
+                                    const QList<TextEdit> &edits)
 {
     const Result<SourceText> edited = source.withEdits(edits);
     if (!edited)
         return tl::unexpected(edited.error());
-    const Result<QList<TextEdit>> again = planVerb(*edited, op);
-    if (again && again->isEmpty())
+    const Result<QList<TextEdit>> remainingEdits = planUnverifiedEdit(*edited, op);
+    if (remainingEdits && remainingEdits->isEmpty())
         return edits;
-    return fail(Text::tr("the quotes around %1 do not match").arg(op.at), source.file(),
+    return fail(Text::tr("the quotes around %1 do not match").arg(op.location), source.file(),
                 source.lineAt(edits.first().span.begin));
 }
 
@@ -334,25 +342,25 @@ Result<SourceText> decodeShell(const QByteArray &bytes, const QString &file)
 Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op)
 {
     if (op.value.contains(u'\n') || op.value.contains(u'\r') || op.value.contains(QChar()))
-        return fail(Text::tr("the new value of %1 contains a line break").arg(op.at),
+        return fail(Text::tr("the new value of %1 contains a line break").arg(op.location),
                     source.file());
-    const Result<QList<TextEdit>> edits = planVerb(source, op);
-    return edits && !edits->isEmpty() ? ifReadBack(source, op, *edits) : edits;
+    const Result<QList<TextEdit>> edits = planUnverifiedEdit(source, op);
+    return edits && !edits->isEmpty() ? verifyEdits(source, op, *edits) : edits;
 }
 
 Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
 {
-    const auto valueOf = [](const std::optional<ShellPlace> &place) {
-        return place ? place->value.text : QString();
+    const auto valueOf = [](const std::optional<ShellSetting> &setting) {
+        return setting ? setting->value.text : QString();
     };
     if (op.verb != EditVerb::JavaOption)
-        return findVariable(source, op.at).map(valueOf);
+        return findVariable(source, op.location).map(valueOf);
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    if (op.at == kHeapOption)
-        return textAt(source, heapValue(source, *command, op.at));
-    return findOption(source, *command, op.at).map(valueOf);
+    if (op.location == kHeapOption)
+        return textAt(source, findHeapSizeSpan(source, *command, op.location));
+    return findOption(source, *command, op.location).map(valueOf);
 }
 
 } // namespace das

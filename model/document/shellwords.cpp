@@ -6,21 +6,23 @@ namespace das {
 
 namespace {
 
+/// Parses one shell word. Each `take` function that returns bool fails on an unclosed quote or
+/// bracket.
 class WordReader {
 public:
-    WordReader(QStringView text, qsizetype at) : m_text(text), m_at(at) {}
+    WordReader(QStringView text, qsizetype offset) : m_text(text), m_position(offset) {}
 
     std::optional<ShellWord> read()
     {
         ShellWord word;
-        word.span.begin = m_at;
+        word.span.begin = m_position;
         bool isClosed = true;
-        word.span.end = m_at;
-        while (isClosed && m_at < m_text.size() && !endsWord(m_text[m_at])) {
-            const bool isLineEnd = m_text.sliced(m_at).startsWith("\\\n"_L1);
+        word.span.end = m_position;
+        while (isClosed && m_position < m_text.size() && !endsWord(m_text[m_position])) {
+            const bool isLineContinuation = m_text.sliced(m_position).startsWith("\\\n"_L1);
             isClosed = takePart(word);
-            if (!isLineEnd)
-                word.span.end = m_at;
+            if (!isLineContinuation)
+                word.span.end = m_position;
         }
         if (!isClosed)
             return std::nullopt;
@@ -36,7 +38,7 @@ private:
 
     bool takePart(ShellWord &word)
     {
-        switch (m_text[m_at].unicode()) {
+        switch (m_text[m_position].unicode()) {
         case u'\'':
             return takeSingleQuoted(word);
         case u'"':
@@ -48,64 +50,65 @@ private:
         case u'`':
             return takeExpansion(word);
         default:
-            word.text += m_text[m_at++];
+            word.text += m_text[m_position++];
             return true;
         }
     }
 
     bool takeSingleQuoted(ShellWord &word)
     {
-        const qsizetype end = m_text.indexOf(u'\'', m_at + 1);
+        const qsizetype end = m_text.indexOf(u'\'', m_position + 1);
         if (end < 0)
             return false;
-        word.text += m_text.sliced(m_at + 1, end - m_at - 1);
-        m_at = end + 1;
+        word.text += m_text.sliced(m_position + 1, end - m_position - 1);
+        m_position = end + 1;
         return true;
     }
 
     bool takeDoubleQuoted(ShellWord &word)
     {
-        ++m_at;
-        while (m_at < m_text.size() && m_text[m_at] != u'"') {
-            const QChar c = m_text[m_at];
-            const QChar next = m_at + 1 < m_text.size() ? m_text[m_at + 1] : QChar();
+        ++m_position;
+        while (m_position < m_text.size() && m_text[m_position] != u'"') {
+            const QChar c = m_text[m_position];
+            const QChar next = m_position + 1 < m_text.size() ? m_text[m_position + 1] : QChar();
             if (c == u'\\' && u"$`\"\\\n"_s.contains(next)) {
                 takeEscape(word);
             } else if (c == u'$' || c == u'`') {
                 if (!takeExpansion(word))
                     return false;
             } else {
-                word.text += m_text[m_at++];
+                word.text += m_text[m_position++];
             }
         }
-        if (m_at >= m_text.size())
+        if (m_position >= m_text.size())
             return false;
-        ++m_at;
+        ++m_position;
         return true;
     }
 
-    /// A backslash before a line end is nothing at all; before anything else it is that.
+    /// Consumes a backslash and keeps the escaped character. An escaped line break is dropped.
     void takeEscape(ShellWord &word)
     {
-        if (m_at + 1 < m_text.size() && m_text[m_at + 1] != u'\n')
-            word.text += m_text[m_at + 1];
-        m_at = std::min(m_at + 2, m_text.size());
+        if (m_position + 1 < m_text.size() && m_text[m_position + 1] != u'\n')
+            word.text += m_text[m_position + 1];
+        m_position = std::min(m_position + 2, m_text.size());
     }
 
-    /// `...`, $(...), ${...} as written; of $name the dollar sign.
+    /// Copies a command substitution or `${...}` into the word without evaluating it. For a plain
+    /// `$name`, only the dollar sign is consumed here.
     bool takeExpansion(ShellWord &word)
     {
-        const qsizetype begin = m_at;
-        const QChar next = m_at + 1 < m_text.size() ? m_text[m_at + 1] : QChar();
-        if (m_text[m_at] == u'`')
-            m_at = m_text.indexOf(u'`', m_at + 1);
+        const qsizetype begin = m_position;
+        const QChar next = m_position + 1 < m_text.size() ? m_text[m_position + 1] : QChar();
+        if (m_text[m_position] == u'`')
+            m_position = m_text.indexOf(u'`', m_position + 1);
         else if (next == u'(' || next == u'{')
-            m_at = closingBracket(m_at + 1);
-        if (m_at < 0)
+            m_position = closingBracket(m_position + 1);
+        if (m_position < 0)
             return false;
-        ++m_at;
+        ++m_position;
         word.isLiteral = false;
-        word.text += m_text.sliced(begin, m_at - begin);
+        word.text += m_text.sliced(begin, m_position - begin);
         return true;
     }
 
@@ -123,14 +126,14 @@ private:
     }
 
     QStringView m_text;
-    qsizetype m_at;
+    qsizetype m_position;
 };
 
 } // namespace
 
-std::optional<ShellWord> shellWordAt(QStringView text, qsizetype at)
+std::optional<ShellWord> shellWordAt(QStringView text, qsizetype offset)
 {
-    return WordReader(text, at).read();
+    return WordReader(text, offset).read();
 }
 
 QString quotedForShell(const QString &text)

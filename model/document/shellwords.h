@@ -13,15 +13,15 @@ namespace das {
 /// One word of a shell command.
 struct ShellWord {
     TextSpan span;
-    QString text;          ///< without quotes; expansions stand as written
-    bool isLiteral = true; ///< no expansion in it
+    QString text;          ///< The word without quotes. Expansions such as $HOME are not evaluated.
+    bool isLiteral = true; ///< True if the word contains no variable or command expansion.
 };
 
-/// The word that begins at `at`; nullopt if a quote is not closed. A blank, a line end or an
-/// operator ends it; a backslash at a line's end continues it.
-std::optional<ShellWord> shellWordAt(QStringView text, qsizetype at);
+/// Parses the shell word that begins at `offset`. The word ends at an unquoted space, tab, line
+/// break or operator. Returns nullopt if a quote or a bracket of an expansion is not closed.
+std::optional<ShellWord> shellWordAt(QStringView text, qsizetype offset);
 
-/// `text` as one word: in double quotes.
+/// Returns `text` as one shell word, in double quotes and with its special characters escaped.
 QString quotedForShell(const QString &text);
 
 } // namespace das

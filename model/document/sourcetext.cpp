@@ -15,15 +15,17 @@ namespace {
 
 constexpr QChar kByteOrderMark(0xFEFF);
 
-/// The converter for a name; a byte order mark tells the byte order of UTF-16 and UTF-32.
+/// Returns the encoding called `name`, or nullopt if Qt does not support it. For UTF-16 and UTF-32,
+/// a byte order mark in `bytes` selects the byte order.
 std::optional<QStringConverter::Encoding> encodingNamed(const QByteArray &name,
                                                         const QByteArray &bytes)
 {
-    const auto named = QStringConverter::encodingForName(name.constData());
-    const auto marked = QStringConverter::encodingForData(bytes);
-    const bool leavesOrderOpen =
-        named && (*named == QStringConverter::Utf16 || *named == QStringConverter::Utf32);
-    return leavesOrderOpen && marked ? marked : named;
+    const auto declaredEncoding = QStringConverter::encodingForName(name.constData());
+    const auto bomEncoding = QStringConverter::encodingForData(bytes);
+    const bool isByteOrderUnspecified =
+        declaredEncoding && (*declaredEncoding == QStringConverter::Utf16 ||
+                             *declaredEncoding == QStringConverter::Utf32);
+    return isByteOrderUnspecified && bomEncoding ? bomEncoding : declaredEncoding;
 }
 
 QByteArray encoded(QStringView text, const QByteArray &encoding)
@@ -37,18 +39,18 @@ QByteArray encoded(QStringView text, const QByteArray &encoding)
 Result<SourceText> SourceText::decode(const QByteArray &bytes, const QByteArray &encoding,
                                       const QString &file)
 {
-    const auto known = encodingNamed(encoding, bytes);
-    if (!known)
+    const auto resolvedEncoding = encodingNamed(encoding, bytes);
+    if (!resolvedEncoding)
         return fail(Text::tr("the encoding %1 is not supported; save the file as UTF-8")
                         .arg(QString::fromLatin1(encoding)),
                     file);
-    QStringDecoder decoder(*known, QStringConverter::Flag::Stateless |
-                                       QStringConverter::Flag::ConvertInitialBom);
+    QStringDecoder decoder(*resolvedEncoding, QStringConverter::Flag::Stateless |
+                                                  QStringConverter::Flag::ConvertInitialBom);
     SourceText source;
     source.m_file = file;
-    source.m_encoding = QStringConverter::nameForEncoding(*known);
+    source.m_encoding = QStringConverter::nameForEncoding(*resolvedEncoding);
     source.m_text = decoder(bytes);
-    if (*known != QStringConverter::Latin1 && source.m_text.startsWith(kByteOrderMark)) {
+    if (*resolvedEncoding != QStringConverter::Latin1 && source.m_text.startsWith(kByteOrderMark)) {
         source.m_hasByteOrderMark = true;
         source.m_text.remove(0, 1);
     }
@@ -56,8 +58,8 @@ Result<SourceText> SourceText::decode(const QByteArray &bytes, const QByteArray 
         return fail(Text::tr("is not valid %1; correct the file or its declared encoding")
                         .arg(QString::fromLatin1(encoding)),
                     file);
-    const qsizetype all = source.m_text.count(u'\n');
-    if (source.m_text.count("\r\n"_L1) * 2 > all)
+    const qsizetype lineBreakCount = source.m_text.count(u'\n');
+    if (source.m_text.count("\r\n"_L1) * 2 > lineBreakCount)
         source.m_newline = u"\r\n"_s;
     return source;
 }
@@ -71,7 +73,8 @@ int SourceText::lineAt(qsizetype offset) const
 
 bool SourceText::canEncode(QStringView text) const
 {
-    // Qt 6.4's encoder of ISO-8859-1 writes question marks without calling it an error.
+    // Qt 6.4's ISO-8859-1 encoder substitutes question marks without reporting an error, so the
+    // text is decoded again and compared.
     QStringDecoder decoder(m_encoding.constData(), QStringConverter::Flag::Stateless |
                                                        QStringConverter::Flag::ConvertInitialBom);
     return QString(decoder(encoded(text, m_encoding))) == text;
@@ -90,28 +93,28 @@ Result<SourceText> SourceText::withEdits(QList<TextEdit> edits) const
     });
     SourceText result = *this;
     result.m_xmlIndex =
-        m_xmlIndex && edits.size() == 1 ? m_xmlIndex->outdatedBy(edits.first()) : nullptr;
+        m_xmlIndex && edits.size() == 1 ? m_xmlIndex->withPendingEdit(edits.first()) : nullptr;
     result.m_text.clear();
     result.m_text.reserve(m_text.size());
-    qsizetype done = 0;
+    qsizetype copiedUpTo = 0;
     for (const TextEdit &edit : std::as_const(edits)) {
         const auto [begin, end] = edit.span;
-        if (begin < done || end < begin || end > m_text.size())
+        if (begin < copiedUpTo || end < begin || end > m_text.size())
             return fail(Text::tr("two edits overlap, or one is outside the text"), m_file,
                         lineAt(begin));
         if (!canEncode(edit.replacement))
             return fail(Text::tr("the encoding %1 does not support a character of the new text")
                             .arg(QString::fromLatin1(m_encoding)),
                         m_file, lineAt(begin));
-        result.m_text += text().sliced(done, begin - done);
+        result.m_text += text().sliced(copiedUpTo, begin - copiedUpTo);
         result.m_text += edit.replacement;
-        done = end;
+        copiedUpTo = end;
     }
-    result.m_text += text().sliced(done);
+    result.m_text += text().sliced(copiedUpTo);
     return result;
 }
 
-QString lineList(const SourceText &source, const QList<qsizetype> &offsets)
+QString formatLineNumbers(const SourceText &source, const QList<qsizetype> &offsets)
 {
     QStringList lines;
     for (const qsizetype offset : offsets)

@@ -10,7 +10,7 @@
 
 namespace das {
 
-/// UTF-16 units of SourceText::text(), half open.
+/// A half-open range [begin, end) in SourceText::text(), measured in UTF-16 code units.
 struct TextSpan {
     qsizetype begin = 0;
     qsizetype end = 0;
@@ -18,7 +18,7 @@ struct TextSpan {
     bool operator==(const TextSpan &) const = default;
 };
 
-/// One replacement; an empty span inserts.
+/// Replaces a span of text. An empty span makes the edit an insertion.
 struct TextEdit {
     TextSpan span;
     QString replacement;
@@ -28,26 +28,28 @@ struct TextEdit {
 
 class XmlIndex;
 
-/// One text file, decoded so that bytes() gives back exactly what was read.
+/// A decoded text file that can be encoded back to exactly the bytes that were read.
 class SourceText {
 public:
-    /// `encoding` is "UTF-8", "ISO-8859-1", ... as a declaration spells it; `file` is named in
-    /// errors. Fails on an encoding that Qt lacks, on bytes that the encoding does not allow, and
-    /// wherever encoding again would not give the same bytes. A byte order mark is remembered, not
-    /// part of text().
+    /// Decodes `bytes` with the named encoding, such as "UTF-8". `file` is used in error messages.
+    ///
+    /// A byte order mark is preserved, but is not part of text(). Fails if Qt does not support the
+    /// encoding, if the bytes are invalid in it, or if encoding the text again gives other bytes.
     static Result<SourceText> decode(const QByteArray &bytes, const QByteArray &encoding,
                                      const QString &file);
 
     QStringView text() const { return m_text; }
     QString file() const { return m_file; }
-    /// "\r\n" or "\n": what most line ends of the file were when it was decoded.
+    /// Returns the line break ("\r\n" or "\n") that most lines used when the file was decoded.
     QString newline() const { return m_newline; }
-    /// Line of the offset, counted from 1.
+    /// Returns the 1-based number of the line that contains `offset`.
     int lineAt(qsizetype offset) const;
-    /// Whether the encoding has this text.
+    /// Returns true if the file's encoding can represent every character of `text`.
     bool canEncode(QStringView text) const;
+    /// Returns the text in the file's encoding, with the byte order mark if the file had one.
     QByteArray bytes() const;
-    /// The text with all `edits` made; refuses spans that overlap or lie outside.
+    /// Returns a copy with all `edits` applied. Fails if their spans overlap or lie outside the
+    /// text, or if the file's encoding cannot represent a replacement.
     Result<SourceText> withEdits(QList<TextEdit> edits) const;
 
 private:
@@ -57,11 +59,11 @@ private:
     QByteArray m_encoding;
     QString m_newline = u"\n"_s;
     bool m_hasByteOrderMark = false;
-    /// Kept with the text by XmlIndex::build(), as the next edit begins with it again.
+    /// The index cached by XmlIndex::build(), so that consecutive edits avoid parsing again.
     mutable std::shared_ptr<const XmlIndex> m_xmlIndex;
 };
 
-/// The lines of the offsets, such as "12, 40", for errors.
-QString lineList(const SourceText &source, const QList<qsizetype> &offsets);
+/// Returns the line numbers of the offsets as a list for error messages, such as "12, 40".
+QString formatLineNumbers(const SourceText &source, const QList<qsizetype> &offsets);
 
 } // namespace das

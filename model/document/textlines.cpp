@@ -11,16 +11,16 @@ qsizetype lineBegin(QStringView text, qsizetype offset)
 
 qsizetype lineEnd(QStringView text, qsizetype offset)
 {
-    const qsizetype found = text.indexOf(u'\n', offset);
-    if (found < 0)
+    const qsizetype lineFeed = text.indexOf(u'\n', offset);
+    if (lineFeed < 0)
         return text.size();
-    return found > offset && text[found - 1] == u'\r' ? found - 1 : found;
+    return lineFeed > offset && text[lineFeed - 1] == u'\r' ? lineFeed - 1 : lineFeed;
 }
 
 qsizetype nextLine(QStringView text, qsizetype offset)
 {
-    const qsizetype found = text.indexOf(u'\n', offset);
-    return found < 0 ? text.size() : found + 1;
+    const qsizetype lineFeed = text.indexOf(u'\n', offset);
+    return lineFeed < 0 ? text.size() : lineFeed + 1;
 }
 
 QStringView indentationAt(QStringView text, qsizetype offset)
@@ -45,12 +45,12 @@ bool isBlank(QChar character)
 LineTable::LineTable(QStringView text)
 {
     for (qsizetype end = text.indexOf(u'\n'); end >= 0; end = text.indexOf(u'\n', end + 1))
-        m_begins.append(end + 1);
+        m_lineStarts.append(end + 1);
 }
 
 int LineTable::at(qsizetype offset) const
 {
-    return static_cast<int>(std::ranges::upper_bound(m_begins, offset) - m_begins.cbegin());
+    return static_cast<int>(std::ranges::upper_bound(m_lineStarts, offset) - m_lineStarts.cbegin());
 }
 
 } // namespace das

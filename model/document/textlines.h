@@ -6,28 +6,28 @@
 
 namespace das {
 
-/// Offset of the first character of the line that holds `offset`.
+/// Returns the offset of the first character of the line that contains `offset`.
 qsizetype lineBegin(QStringView text, qsizetype offset);
-/// Offset of the line end ("\n" or "\r\n") of the line that holds `offset`, or the text's end.
+/// Returns the offset of the next line break ("\n" or "\r\n"), or the text's size if there is none.
 qsizetype lineEnd(QStringView text, qsizetype offset);
-/// Offset behind that line end.
+/// Returns the offset at which the following line begins, or the text's size on the last line.
 qsizetype nextLine(QStringView text, qsizetype offset);
-/// The blanks and tabs that the line of `offset` begins with.
+/// Returns the leading spaces and tabs of the line that contains `offset`.
 QStringView indentationAt(QStringView text, qsizetype offset);
-/// Whether only blanks and tabs stand between the line's begin and `offset`.
+/// Returns true if only spaces and tabs precede `offset` on its line.
 bool startsLine(QStringView text, qsizetype offset);
-/// Blank or tab.
+/// Returns true if the character is a space or a tab.
 bool isBlank(QChar character);
 
-/// Where the lines of a text begin, for whoever asks for many of them.
+/// Maps text offsets to line numbers by binary search, for callers that need many lookups.
 class LineTable {
 public:
     explicit LineTable(QStringView text);
-    /// The line of the offset, counted from 1.
+    /// Returns the 1-based number of the line that contains `offset`.
     int at(qsizetype offset) const;
 
 private:
-    QList<qsizetype> m_begins{0};
+    QList<qsizetype> m_lineStarts{0};
 };
 
 } // namespace das

@@ -10,89 +10,92 @@ namespace {
 
 constexpr int kMaxAttributes = 1000;
 
-/// Goes from markup to markup; outside of it a `<` is always escaped.
-class CostCheck {
+/// Scans the markup for unsupported constructs. Every `<` outside markup is escaped in XML, so the
+/// scanner can jump from one `<` to the next.
+class XmlLimitChecker {
 public:
-    explicit CostCheck(const SourceText &source) : m_source(source), m_text(source.text()) {}
+    explicit XmlLimitChecker(const SourceText &source) : m_source(source), m_text(source.text()) {}
 
     Result<> run()
     {
-        for (m_at = m_text.indexOf(u'<'); m_at >= 0; m_at = m_text.indexOf(u'<', m_at)) {
-            const QStringView rest = m_text.sliced(m_at);
-            Result<> passed;
+        for (m_position = m_text.indexOf(u'<'); m_position >= 0;
+             m_position = m_text.indexOf(u'<', m_position)) {
+            const QStringView rest = m_text.sliced(m_position);
+            Result<> checkResult;
             if (rest.startsWith("<!--"_L1))
-                skipTo("-->"_L1, 4);
+                skipPast("-->"_L1, 4);
             else if (rest.startsWith("<![CDATA["_L1))
-                skipTo("]]>"_L1, 9);
+                skipPast("]]>"_L1, 9);
             else if (rest.startsWith("<?"_L1))
-                skipTo("?>"_L1, 2);
+                skipPast("?>"_L1, 2);
             else
-                passed = rest.startsWith("<!"_L1) ? passDocumentType() : passTag();
-            if (!passed)
-                return passed;
+                checkResult = rest.startsWith("<!"_L1) ? checkDocumentType() : checkTag();
+            if (!checkResult)
+                return checkResult;
         }
         return {};
     }
 
 private:
-    void skipTo(QLatin1StringView end, qsizetype beginLength)
+    void skipPast(QLatin1StringView end, qsizetype openerLength)
     {
-        const qsizetype found = m_text.indexOf(end, m_at + beginLength);
-        m_at = found < 0 ? m_text.size() : found + end.size();
+        const qsizetype found = m_text.indexOf(end, m_position + openerLength);
+        m_position = found < 0 ? m_text.size() : found + end.size();
     }
 
-    /// Goes on to the next mark, or `>`, that is not in quotes; counts what is in quotes.
-    QChar nextUnquoted(QChar mark)
+    /// Advances to the next unquoted `delimiter` or `>` and returns it, or a null character at the
+    /// end of the text. Counts the skipped quoted strings in m_quotedStringCount.
+    QChar advanceToUnquoted(QChar delimiter)
     {
-        for (m_quoted = 0; m_at < m_text.size(); ++m_at) {
-            const QChar c = m_text[m_at];
-            if (c == mark || c == u'>')
+        for (m_quotedStringCount = 0; m_position < m_text.size(); ++m_position) {
+            const QChar c = m_text[m_position];
+            if (c == delimiter || c == u'>')
                 return c;
             if (c != u'"' && c != u'\'')
                 continue;
-            const qsizetype end = m_text.indexOf(c, m_at + 1);
-            m_at = end < 0 ? m_text.size() : end;
-            ++m_quoted;
+            const qsizetype end = m_text.indexOf(c, m_position + 1);
+            m_position = end < 0 ? m_text.size() : end;
+            ++m_quotedStringCount;
         }
         return {};
     }
 
-    Result<> passDocumentType()
+    Result<> checkDocumentType()
     {
-        if (nextUnquoted(u'[') != u'[')
+        if (advanceToUnquoted(u'[') != u'[')
             return {};
-        return failed(
+        return errorAtPosition(
             Text::tr("contains an internal DTD subset, which is not supported; remove it"));
     }
 
-    Result<> passTag()
+    Result<> checkTag()
     {
-        const qsizetype begin = m_at;
-        nextUnquoted(u'>');
-        if (m_quoted <= kMaxAttributes)
+        const qsizetype begin = m_position;
+        advanceToUnquoted(u'>');
+        if (m_quotedStringCount <= kMaxAttributes)
             return {};
-        m_at = begin;
-        return failed(
+        m_position = begin;
+        return errorAtPosition(
             Text::tr("contains a tag with more than %1 attributes, which is not supported")
                 .arg(kMaxAttributes));
     }
 
-    tl::unexpected<Error> failed(const QString &message) const
+    tl::unexpected<Error> errorAtPosition(const QString &message) const
     {
-        return fail(message, m_source.file(), m_source.lineAt(m_at));
+        return fail(message, m_source.file(), m_source.lineAt(m_position));
     }
 
     const SourceText &m_source;
     QStringView m_text;
-    qsizetype m_at = 0;
-    int m_quoted = 0;
+    qsizetype m_position = 0;
+    int m_quotedStringCount = 0;
 };
 
 } // namespace
 
 Result<> checkXmlCost(const SourceText &source)
 {
-    return CostCheck(source).run();
+    return XmlLimitChecker(source).run();
 }
 
 } // namespace das

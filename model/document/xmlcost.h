@@ -5,10 +5,10 @@
 
 namespace das {
 
-/// Refuses, before QXmlStreamReader reads it, what that takes quadratic time or any amount of
-/// memory for: an internal subset of the document type, whose entities and default values it
-/// expands, and a tag of very many attributes. What is not well-formed may pass; the reader stops
-/// there.
+/// Rejects XML that exceeds the supported limits. Call this before QXmlStreamReader parses a file.
+///
+/// Fails if the document has an internal DTD subset or a tag with more than 1000 attributes. It
+/// does not check that the XML is well-formed; the parser does that afterwards.
 Result<> checkXmlCost(const SourceText &source);
 
 } // namespace das

@@ -21,92 +21,95 @@ QList<qsizetype> offsetsOf(const XmlFile &file, const QList<int> &elements)
     return offsets;
 }
 
-tl::unexpected<Error> ambiguous(const XmlFile &file, const XmlPath &path,
-                                const QList<qsizetype> &offsets)
+tl::unexpected<Error> ambiguousPathError(const XmlFile &file, const XmlPath &path,
+                                         const QList<qsizetype> &offsets)
 {
-    return fail(
-        Text::tr("%1 matches %2 elements, on lines %3; keep one of them")
-            .arg(path.text(), QString::number(offsets.size()), lineList(file.source, offsets)),
-        file.source.file(), file.source.lineAt(offsets.first()));
+    return fail(Text::tr("%1 matches %2 elements, on lines %3; keep one of them")
+                    .arg(path.text(), QString::number(offsets.size()),
+                         formatLineNumbers(file.source, offsets)),
+                file.source.file(), file.source.lineAt(offsets.first()));
 }
 
-/// Says how much of the path is there, with its line.
-tl::unexpected<Error> missing(const XmlFile &file, const XmlPath &path)
+/// Returns the error for a missing element. It names the closest existing ancestor and its line.
+tl::unexpected<Error> missingElementError(const XmlFile &file, const XmlPath &path)
 {
     for (qsizetype count = 1; count < path.steps.size(); ++count) {
-        const XmlPath known = path.parent(count);
-        const QList<int> found = file.index.find(known);
+        const XmlPath ancestor = path.parent(count);
+        const QList<int> found = file.index.find(ancestor);
         if (!found.isEmpty())
-            return fail(Text::tr("%1 is missing; %2 exists").arg(path.text(), known.text()),
+            return fail(Text::tr("%1 is missing; %2 exists").arg(path.text(), ancestor.text()),
                         file.source.file(),
                         file.source.lineAt(file.index.element(found.first()).startTag.begin));
     }
     return fail(Text::tr("%1 is missing").arg(path.text()), file.source.file());
 }
 
-Result<int> onlyMatch(const XmlFile &file, const XmlPath &path)
+Result<int> findUniqueElement(const XmlFile &file, const XmlPath &path)
 {
     const QList<int> found = file.index.find(path);
     if (found.isEmpty())
-        return missing(file, path);
+        return missingElementError(file, path);
     if (found.size() > 1)
-        return ambiguous(file, path, offsetsOf(file, found));
+        return ambiguousPathError(file, path, offsetsOf(file, found));
     return found.first();
 }
 
-Result<QList<TextEdit>> setPlace(const XmlFile &file, const XmlPath &path, const EditOp &op)
+Result<QList<TextEdit>> setValueAtPath(const XmlFile &file, const XmlPath &path, const EditOp &op)
 {
-    const Result<int> element = onlyMatch(file, path);
+    const Result<int> element = findUniqueElement(file, path);
     if (!element)
         return tl::unexpected(element.error());
     return path.attribute.isEmpty() ? setElementText(file, *element, op.value, file.source)
                                     : setAttribute(file, *element, path.attribute, op.value);
 }
 
-/// -1 if the op names no sibling, or one that is not there.
+/// Returns the ID of the element at `op.insertAfter`, or -1 if that path is empty or matches
+/// nothing. Fails if the path is invalid, is ambiguous or does not name a child of `parent`.
 Result<int> siblingToFollow(const XmlFile &file, int parent, const EditOp &op)
 {
-    if (op.after.isEmpty())
+    if (op.insertAfter.isEmpty())
         return -1;
-    const Result<XmlPath> path = parseXmlPath(op.after);
+    const Result<XmlPath> path = parseXmlPath(op.insertAfter);
     if (!path)
         return tl::unexpected(path.error());
     if (file.index.find(*path).isEmpty())
         return -1;
-    Result<int> sibling = onlyMatch(file, *path);
+    Result<int> sibling = findUniqueElement(file, *path);
     if (sibling && file.index.element(*sibling).parent != parent)
-        return fail(Text::tr("%1 is not a sibling of %2").arg(op.after, op.at), file.source.file(),
+        return fail(Text::tr("%1 is not a sibling of %2").arg(op.insertAfter, op.location),
+                    file.source.file(),
                     file.source.lineAt(file.index.element(*sibling).startTag.begin));
     return sibling;
 }
 
-tl::unexpected<Error> notFitting(const XmlFile &file, const XmlPath &path)
+tl::unexpected<Error> pathMismatchError(const XmlFile &file, const XmlPath &path)
 {
     return fail(Text::tr("the new element does not match %1").arg(path.text()), file.source.file());
 }
 
-/// Puts the fragment where the path says that it is missing.
+/// Returns the edit that inserts `fragment` as the missing element at `path`.
 Result<QList<TextEdit>> insertMissing(const XmlFile &file, const XmlPath &path,
                                       const XmlFile &fragment, const EditOp &op)
 {
     if (path.steps.size() < 2)
-        return missing(file, path);
-    if (!fragment.index.satisfies(0, path.steps.last()))
-        return notFitting(file, path);
-    const Result<int> parent = onlyMatch(file, path.parent());
+        return missingElementError(file, path);
+    if (!fragment.index.matchesStep(0, path.steps.last()))
+        return pathMismatchError(file, path);
+    const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
         return tl::unexpected(parent.error());
-    const Result<int> after = siblingToFollow(file, *parent, op);
-    if (!after)
-        return tl::unexpected(after.error());
-    const Result<TextEdit> edit = insertElements(file, *parent, *after, {{fragment, 0}});
+    const Result<int> previousSibling = siblingToFollow(file, *parent, op);
+    if (!previousSibling)
+        return tl::unexpected(previousSibling.error());
+    const Result<TextEdit> edit = insertElements(file, *parent, *previousSibling, {{fragment, 0}});
     if (!edit)
         return tl::unexpected(edit.error());
     return QList<TextEdit>{*edit};
 }
 
-/// The element that a comment hides: `<!--Name>v</Name-->`, `<!-- <Name>v</Name> -->` and mixtures.
-Result<XmlFile> commentedElement(const XmlFile &file, TextSpan comment)
+/// Parses a commented-out element. Accepts `<!--Name>v</Name-->`, `<!-- <Name>v</Name> -->` and
+/// mixtures of both forms, and fails for any other comment.
+Result<XmlFile> parseCommentedOutElement(const XmlFile &file, TextSpan comment)
 {
     QString content =
         file.source.text().sliced(comment.begin + 4, comment.end - comment.begin - 7).toString();
@@ -120,19 +123,20 @@ Result<XmlFile> commentedElement(const XmlFile &file, TextSpan comment)
 
 QString indented(const QString &lines)
 {
-    const QString unit = u"    "_s;
-    return unit + QString(lines).replace(u'\n', u'\n' + unit);
+    const QString indentStep = u"    "_s;
+    return indentStep + QString(lines).replace(u'\n', u'\n' + indentStep);
 }
 
-/// The element that a step describes, with `content`: markup on lines of its own, or a text.
-QString markupOf(const XmlStep &step, const QString &content)
+/// Returns the markup of a new element that matches `step`. `content` is either escaped text or
+/// markup, which is placed on separate lines.
+QString markupForStep(const XmlStep &step, const QString &content)
 {
     QString tag = step.name;
     QStringList lines;
     for (const XmlPredicate &predicate : step.predicates) {
-        if (predicate.of == XmlPredicate::Of::Attribute)
+        if (predicate.subject == XmlPredicate::Subject::Attribute)
             tag += u' ' + predicate.name + u"=\""_s + escapedForXml(predicate.value) + u'"';
-        else if (predicate.of == XmlPredicate::Of::Child)
+        else if (predicate.subject == XmlPredicate::Subject::Child)
             lines.append(u"<%1>%2</%1>"_s.arg(predicate.name, escapedForXml(predicate.value)));
     }
     if (lines.isEmpty() && !content.startsWith(u'<'))
@@ -143,19 +147,20 @@ QString markupOf(const XmlStep &step, const QString &content)
     return u"<%1>\n%2\n</%3>"_s.arg(tag, indented(lines.join(u'\n')), step.name);
 }
 
-/// Adds the elements of the path that the file lacks, the last one with `content`.
+/// Returns the edit that adds the missing elements of `path`. The innermost one gets `content`.
 Result<QList<TextEdit>> insertPath(const XmlFile &file, const XmlPath &path, QString content)
 {
-    qsizetype known = path.steps.size() - 1;
-    while (known > 0 && file.index.find({path.steps.first(known), {}}).isEmpty())
-        --known;
-    if (known == 0)
-        return missing(file, path);
-    const Result<int> parent = onlyMatch(file, {path.steps.first(known), {}});
+    qsizetype existingStepCount = path.steps.size() - 1;
+    while (existingStepCount > 0 &&
+           file.index.find({path.steps.first(existingStepCount), {}}).isEmpty())
+        --existingStepCount;
+    if (existingStepCount == 0)
+        return missingElementError(file, path);
+    const Result<int> parent = findUniqueElement(file, {path.steps.first(existingStepCount), {}});
     if (!parent)
         return tl::unexpected(parent.error());
-    for (qsizetype i = path.steps.size() - 1; i >= known; --i)
-        content = markupOf(path.steps[i], content);
+    for (qsizetype i = path.steps.size() - 1; i >= existingStepCount; --i)
+        content = markupForStep(path.steps[i], content);
     const Result<XmlFile> fragment = parseFragment(content, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
@@ -165,7 +170,7 @@ Result<QList<TextEdit>> insertPath(const XmlFile &file, const XmlPath &path, QSt
     return QList<TextEdit>{*edit};
 }
 
-/// The same fragment with a root that holds `value`.
+/// Returns a copy of `fragment` whose root element has the text `value`.
 Result<XmlFile> withText(const XmlFile &fragment, const QString &value, const XmlFile &target)
 {
     const Result<QList<TextEdit>> edits = setElementText(fragment, 0, value, target.source);
@@ -177,71 +182,74 @@ Result<XmlFile> withText(const XmlFile &fragment, const QString &value, const Xm
     return parseFragment(edited->text().toString(), target.source.file());
 }
 
-/// A comment that hides what the path names.
-struct HiddenElement {
+/// An element that is commented out: the span of the comment and its parsed content.
+struct CommentedOutElement {
     TextSpan comment;
     XmlFile fragment;
 };
 
-QList<HiddenElement> hiddenElements(const XmlFile &file, int parent, const XmlStep &step)
+QList<CommentedOutElement> findCommentedOutElements(const XmlFile &file, int parent,
+                                                    const XmlStep &step)
 {
-    QList<HiddenElement> hidden;
+    QList<CommentedOutElement> commentedOut;
     for (const XmlMark &mark : file.index.marks()) {
         if (!mark.isComment || mark.parent != parent)
             continue;
-        const Result<XmlFile> fragment = commentedElement(file, mark.span);
-        if (fragment && fragment->index.marks().isEmpty() && fragment->index.satisfies(0, step))
-            hidden.append({mark.span, *fragment});
+        const Result<XmlFile> fragment = parseCommentedOutElement(file, mark.span);
+        if (fragment && fragment->index.marks().isEmpty() && fragment->index.matchesStep(0, step))
+            commentedOut.append({mark.span, *fragment});
     }
-    return hidden;
+    return commentedOut;
 }
 
-Result<QList<TextEdit>> uncomment(const XmlFile &file, const XmlPath &path, const EditOp &op)
+Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &path, const EditOp &op)
 {
     if (!file.index.find(path).isEmpty() || !path.attribute.isEmpty())
-        return setPlace(file, path, op);
+        return setValueAtPath(file, path, op);
     if (path.steps.size() < 2)
-        return missing(file, path);
+        return missingElementError(file, path);
     if (file.index.find(path.parent()).isEmpty())
         return insertPath(file, path, escapedForXml(op.value));
-    const Result<int> parent = onlyMatch(file, path.parent());
+    const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
         return tl::unexpected(parent.error());
-    const QList<HiddenElement> hidden = hiddenElements(file, *parent, path.steps.last());
-    if (hidden.size() > 1) {
+    const QList<CommentedOutElement> commentedOut =
+        findCommentedOutElements(file, *parent, path.steps.last());
+    if (commentedOut.size() > 1) {
         QList<qsizetype> offsets;
-        for (const HiddenElement &each : hidden)
-            offsets.append(each.comment.begin);
-        return ambiguous(file, path, offsets);
+        for (const CommentedOutElement &candidate : commentedOut)
+            offsets.append(candidate.comment.begin);
+        return ambiguousPathError(file, path, offsets);
     }
-    const Result<XmlFile> shown =
-        hidden.isEmpty() ? parseFragment(markupOf(path.steps.last(), {}), file.source.file())
-                         : Result<XmlFile>(hidden.first().fragment);
-    if (!shown)
-        return tl::unexpected(shown.error());
-    const Result<XmlFile> fragment = withText(*shown, op.value, file);
+    const Result<XmlFile> uncommented =
+        commentedOut.isEmpty()
+            ? parseFragment(markupForStep(path.steps.last(), {}), file.source.file())
+            : Result<XmlFile>(commentedOut.first().fragment);
+    if (!uncommented)
+        return tl::unexpected(uncommented.error());
+    const Result<XmlFile> fragment = withText(*uncommented, op.value, file);
     if (!fragment)
         return tl::unexpected(fragment.error());
-    if (!fragment->index.satisfies(0, path.steps.last()))
-        return notFitting(file, path);
-    if (hidden.isEmpty())
+    if (!fragment->index.matchesStep(0, path.steps.last()))
+        return pathMismatchError(file, path);
+    if (commentedOut.isEmpty())
         return insertMissing(file, path, *fragment, op);
-    return QList<TextEdit>{{hidden.first().comment, fragment->markup(0).toString()}};
+    return QList<TextEdit>{{commentedOut.first().comment, fragment->markup(0).toString()}};
 }
 
-Result<QList<TextEdit>> ensure(const XmlFile &file, const XmlPath &path, const EditOp &op)
+Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, const EditOp &op)
 {
     const Result<XmlFile> fragment = parseFragment(op.value, file.source.file());
     if (!fragment)
         return tl::unexpected(fragment.error());
-    if (!fragment->index.satisfies(0, path.steps.last()))
-        return notFitting(file, path);
+    if (!fragment->index.matchesStep(0, path.steps.last()))
+        return pathMismatchError(file, path);
     if (file.index.find(path).isEmpty())
         return insertMissing(file, path, *fragment, op);
-    const Result<int> element = onlyMatch(file, path);
+    const Result<int> element = findUniqueElement(file, path);
     if (!element)
         return tl::unexpected(element.error());
-    if (op.once)
+    if (op.keepsExisting)
         return QList<TextEdit>();
     return reconcileElement(file, *element, {*fragment, 0});
 }
@@ -254,7 +262,7 @@ Result<QList<TextEdit>> setChildren(const XmlFile &file, const XmlPath &path, co
             items.append(item.trimmed());
         return insertPath(file, path, items.join(u'\n'));
     }
-    const Result<int> parent = onlyMatch(file, path);
+    const Result<int> parent = findUniqueElement(file, path);
     if (!parent)
         return tl::unexpected(parent.error());
     return reconcileChildren(file, *parent, op.items);
@@ -262,12 +270,13 @@ Result<QList<TextEdit>> setChildren(const XmlFile &file, const XmlPath &path, co
 
 Result<XmlPath> elementPath(const SourceText &source, const EditOp &op)
 {
-    Result<XmlPath> path = parseXmlPath(op.at);
+    Result<XmlPath> path = parseXmlPath(op.location);
     if (!path)
         return fail(path.error().message, source.file());
     const bool needsElement = op.verb == EditVerb::Ensure || op.verb == EditVerb::SetChildren;
     if (needsElement && !path->attribute.isEmpty())
-        return fail(Text::tr("the path %1 must end with an element").arg(op.at), source.file());
+        return fail(Text::tr("the path %1 must end with an element").arg(op.location),
+                    source.file());
     return path;
 }
 
@@ -275,14 +284,15 @@ Result<XmlPath> elementPath(const SourceText &source, const EditOp &op)
 
 Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
 {
-    static const QRegularExpression declared(
+    static const QRegularExpression encodingDeclaration(
         u"^\\s*<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([^\"']*)[\"']"_s);
-    const auto marked = QStringConverter::encodingForData(bytes);
-    const QString start = QString::fromLatin1(bytes.left(1000));
-    const QRegularExpressionMatch match = declared.match(marked ? start.sliced(0, 0) : start);
+    const auto bomEncoding = QStringConverter::encodingForData(bytes);
+    const QString fileStart = QString::fromLatin1(bytes.left(1000));
+    const QRegularExpressionMatch match =
+        encodingDeclaration.match(bomEncoding ? fileStart.sliced(0, 0) : fileStart);
     QByteArray encoding = "UTF-8"_ba;
-    if (marked)
-        encoding = QStringConverter::nameForEncoding(*marked);
+    if (bomEncoding)
+        encoding = QStringConverter::nameForEncoding(*bomEncoding);
     else if (match.hasMatch())
         encoding = match.captured(1).toLatin1();
     Result<SourceText> source = SourceText::decode(bytes, encoding, file);
@@ -304,11 +314,11 @@ Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
     const XmlFile file{source, *std::move(index)};
     switch (op.verb) {
     case EditVerb::Set:
-        return setPlace(file, *path, op);
+        return setValueAtPath(file, *path, op);
     case EditVerb::Uncomment:
-        return uncomment(file, *path, op);
+        return uncommentElement(file, *path, op);
     case EditVerb::Ensure:
-        return ensure(file, *path, op);
+        return ensureElement(file, *path, op);
     case EditVerb::SetChildren:
         return setChildren(file, *path, op);
     case EditVerb::JavaOption:
@@ -328,7 +338,7 @@ Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
     const XmlFile file{source, *std::move(index)};
     if (file.index.find(*path).isEmpty())
         return QString();
-    const Result<int> id = onlyMatch(file, *path);
+    const Result<int> id = findUniqueElement(file, *path);
     if (!id)
         return tl::unexpected(id.error());
     const XmlElement &element = file.index.element(*id);

@@ -4,9 +4,14 @@
 
 namespace das {
 
-/// By byte order mark, else XML declaration, else UTF-8.
+/// Decodes an XML file. The encoding comes from the byte order mark or the XML declaration, and
+/// defaults to UTF-8. Fails if SourceText::decode() or XmlIndex::build() fails.
 Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file);
+/// Implements planEdit() for XML files. Fails if the path is invalid or ambiguous, if a required
+/// element is missing, or if the value cannot be written at that path.
 Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op);
+/// Returns the attribute value or element text at `op.location`. The result is empty if the entry
+/// is missing or the element has child elements. Fails if the path is invalid or ambiguous.
 Result<QString> currentXmlValue(const SourceText &source, const EditOp &op);
 
 } // namespace das

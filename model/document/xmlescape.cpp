@@ -11,12 +11,12 @@ namespace das {
 
 namespace {
 
-QString reference(char32_t codePoint)
+QString characterReference(char32_t codePoint)
 {
     return u"&#x"_s + QString::number(static_cast<uint>(codePoint), 16).toUpper() + u';';
 }
 
-/// Production 2 (Char) of XML 1.0.
+/// Returns true if XML 1.0 allows the code point (grammar production 2, "Char").
 bool isXmlCharacter(char32_t c)
 {
     return c == 0x9 || c == 0xA || c == 0xD || (c >= 0x20 && c <= 0xD7FF) ||
@@ -35,39 +35,39 @@ Result<> checkCharacters(const SourceText &target, QStringView value)
     return {};
 }
 
-/// Whether every character that the encoding lacks stands where a reference can stand for it: in a
-/// text or in the value of an attribute.
-bool canReferToAll(const SourceText &target, const QString &markup)
+/// Returns true if every character that the target's encoding lacks is in element text or in an
+/// attribute value, where a character reference can replace it.
+bool canUseCharacterReferences(const SourceText &target, const QString &markup)
 {
-    static const QRegularExpression noText(
+    static const QRegularExpression markupPattern(
         uR"(<!--.*?-->|<!\[CDATA\[.*?\]\]>|<\?.*?\?>|<(?:[^<>"']|"[^"]*"|'[^']*')*>)"_s,
         QRegularExpression::DotMatchesEverythingOption);
-    static const QRegularExpression quoted(uR"("[^"]*"|'[^']*')"_s);
-    for (const QRegularExpressionMatch &match : noText.globalMatch(markup)) {
+    static const QRegularExpression quotedValuePattern(uR"("[^"]*"|'[^']*')"_s);
+    for (const QRegularExpressionMatch &match : markupPattern.globalMatch(markup)) {
         QString part = match.captured();
         if (!part.startsWith("<!"_L1) && !part.startsWith("<?"_L1))
-            part.remove(quoted);
+            part.remove(quotedValuePattern);
         if (!target.canEncode(part))
             return false;
     }
     return true;
 }
 
-/// Characters that the encoding lacks become references.
-QString withReferences(const SourceText &target, const QString &text)
+/// Replaces the characters that the target's encoding lacks with numeric character references.
+QString withCharacterReferences(const SourceText &target, const QString &text)
 {
     if (target.canEncode(text))
         return text;
     QString result;
     for (qsizetype i = 0; i < text.size(); ++i) {
-        const bool isPair = text[i].isHighSurrogate() && i + 1 < text.size();
-        const QStringView character = QStringView(text).sliced(i, isPair ? 2 : 1);
+        const bool isSurrogatePair = text[i].isHighSurrogate() && i + 1 < text.size();
+        const QStringView character = QStringView(text).sliced(i, isSurrogatePair ? 2 : 1);
         if (target.canEncode(character))
             result += character;
         else
-            result += reference(isPair ? QChar::surrogateToUcs4(text[i], text[i + 1])
-                                       : text[i].unicode());
-        i += isPair ? 1 : 0;
+            result += characterReference(
+                isSurrogatePair ? QChar::surrogateToUcs4(text[i], text[i + 1]) : text[i].unicode());
+        i += isSurrogatePair ? 1 : 0;
     }
     return result;
 }
@@ -84,7 +84,7 @@ Result<QString> escapedXmlText(const SourceText &target, QStringView value)
         .replace("]]>"_L1, "]]&gt;"_L1)
         .replace(u'\r', "&#13;"_L1)
         .replace(u'\n', target.newline());
-    return withReferences(target, text);
+    return withCharacterReferences(target, text);
 }
 
 Result<QString> escapedXmlAttribute(const SourceText &target, QStringView value, QChar quote)
@@ -98,18 +98,18 @@ Result<QString> escapedXmlAttribute(const SourceText &target, QStringView value,
         .replace(u'\t', "&#9;"_L1)
         .replace(u'\n', "&#10;"_L1)
         .replace(u'\r', "&#13;"_L1);
-    return withReferences(target, text);
+    return withCharacterReferences(target, text);
 }
 
 Result<QString> encodableMarkup(const SourceText &target, const QString &markup)
 {
     QString text = markup;
     text.replace("\r\n"_L1, "\n"_L1).replace(u'\n', target.newline());
-    if (!target.canEncode(text) && !canReferToAll(target, text))
+    if (!target.canEncode(text) && !canUseCharacterReferences(target, text))
         return fail(
             Text::tr("the new XML contains characters that the file's encoding does not support"),
             target.file());
-    return withReferences(target, text);
+    return withCharacterReferences(target, text);
 }
 
 QString escapedForXml(const QString &value)
@@ -117,7 +117,7 @@ QString escapedForXml(const QString &value)
     const auto isSpecial = [](QChar c) {
         return c < u' ' || c == u'&' || c == u'<' || c == u'"' || c == u']';
     };
-    if (std::ranges::none_of(value, isSpecial)) // as most are
+    if (std::ranges::none_of(value, isSpecial)) // Most values need no escaping.
         return value;
     QString text = value;
     return text.replace(u'&', "&amp;"_L1)

@@ -11,8 +11,8 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kFragmentUnit = 4; // blanks a level in fragments
-constexpr auto kDefaultUnit = "    "_L1;
+constexpr qsizetype kFragmentIndentWidth = 4; // The spaces per nesting level in a fragment.
+constexpr auto kDefaultIndentStep = "    "_L1;
 
 QString lineIndentation(const XmlFile &file, int element)
 {
@@ -24,8 +24,9 @@ bool hasOwnLine(const XmlFile &file, int element)
     return startsLine(file.source.text(), file.index.element(element).startTag.begin);
 }
 
-/// What the line of `offset` is indented by beyond `outer`; empty if it does not begin there.
-QString unitAt(const XmlFile &file, qsizetype offset, const QString &outer)
+/// Returns the indentation that the line at `offset` has in addition to `outer`. The result is
+/// empty if `offset` does not start the line or the line does not begin with `outer`.
+QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outer)
 {
     const QStringView inner = indentationAt(file.source.text(), offset);
     return startsLine(file.source.text(), offset) && inner.startsWith(outer)
@@ -33,47 +34,49 @@ QString unitAt(const XmlFile &file, qsizetype offset, const QString &outer)
                : QString();
 }
 
-/// What children of `parent` are indented by beyond it, or comments in it; empty if its lines do
-/// not tell.
-QString unitBelow(const XmlFile &file, int parent)
+/// Returns the indentation step that the children or comments inside `parent` use, or an empty
+/// string if none of them is indented.
+QString indentStepInside(const XmlFile &file, int parent)
 {
     const QString outer = lineIndentation(file, parent);
-    QString unit;
+    QString step;
     for (const int child : file.index.element(parent).children) {
-        unit = unitAt(file, file.index.element(child).startTag.begin, outer);
-        if (!unit.isEmpty())
-            return unit;
+        step = indentStepAt(file, file.index.element(child).startTag.begin, outer);
+        if (!step.isEmpty())
+            return step;
     }
     for (const XmlMark &mark : file.index.marks()) {
-        if (mark.parent == parent && unit.isEmpty())
-            unit = unitAt(file, mark.span.begin, outer);
+        if (mark.parent == parent && step.isEmpty())
+            step = indentStepAt(file, mark.span.begin, outer);
     }
-    return unit;
+    return step;
 }
 
-/// The indentation unit near `element`: its own, or that of the nearest element round it.
-QString unitNear(const XmlFile &file, int element)
+/// Returns the indentation step used inside `element` or, failing that, in its nearest ancestor.
+QString nearestIndentStep(const XmlFile &file, int element)
 {
     for (int id = element; id >= 0; id = file.index.element(id).parent) {
-        if (QString unit = unitBelow(file, id); !unit.isEmpty())
-            return unit;
+        if (QString step = indentStepInside(file, id); !step.isEmpty())
+            return step;
     }
-    return kDefaultUnit;
+    return kDefaultIndentStep;
 }
 
-/// The indentation of a new child of `parent`: that of the sibling it follows, if one has a line.
-Indentation childIndentation(const XmlFile &file, int parent, int after)
+/// Returns the indentation for a new child of `parent`. It matches the preceding sibling if that
+/// sibling starts its own line.
+Indentation childIndentation(const XmlFile &file, int parent, int previousSibling)
 {
     const QList<int> &children = file.index.element(parent).children;
-    const int sibling = after < 0 && !children.isEmpty() ? children.last() : after;
-    const QString unit = unitNear(file, parent);
+    const int sibling =
+        previousSibling < 0 && !children.isEmpty() ? children.last() : previousSibling;
+    const QString step = nearestIndentStep(file, parent);
     if (sibling >= 0 && hasOwnLine(file, sibling))
-        return {lineIndentation(file, sibling), unit};
-    return {lineIndentation(file, parent) + unit, unit};
+        return {lineIndentation(file, sibling), step};
+    return {lineIndentation(file, parent) + step, step};
 }
 
-/// The column that the lines of a fragment's element are counted from: that of its end tag, as
-/// the first line often stands behind other text.
+/// Returns the column to which the lines of a fragment's element are relative. The end tag's column
+/// is preferred, because the start tag often follows other text on its line.
 qsizetype baseColumn(const XmlFile &fragment, int element)
 {
     const QStringView text = fragment.source.text();
@@ -82,141 +85,147 @@ qsizetype baseColumn(const XmlFile &fragment, int element)
     return indentationAt(text, startsLine(text, end) ? end : root.startTag.begin).size();
 }
 
-/// Whether the line that begins at `offset` is part of a value, which must stay: of an attribute,
-/// or of a leaf's text.
+/// Returns true if the line at `offset` is inside an attribute value or the text of a leaf element.
+/// Such a line must not be reindented.
 bool isInValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // The innermost element round the offset is the last one that begins before it.
-    auto next = std::upper_bound(
-        elements.cbegin(), elements.cend(), offset,
-        [](qsizetype at, const XmlElement &each) { return at < each.startTag.begin; });
+    // If a leaf element contains the offset, it is the last element that begins before the offset.
+    auto next = std::upper_bound(elements.cbegin(), elements.cend(), offset,
+                                 [](qsizetype position, const XmlElement &candidate) {
+                                     return position < candidate.startTag.begin;
+                                 });
     if (next == elements.cbegin())
         return false;
     const XmlElement &element = *std::prev(next);
-    if (std::ranges::any_of(element.attributes, [offset](const XmlAttribute &each) {
-            return each.valueSpan.begin <= offset && offset <= each.valueSpan.end;
+    if (std::ranges::any_of(element.attributes, [offset](const XmlAttribute &attribute) {
+            return attribute.valueSpan.begin <= offset && offset <= attribute.valueSpan.end;
         }))
         return true;
     return element.children.isEmpty() && element.content().begin <= offset &&
            offset <= element.content().end && !element.text.trimmed().isEmpty();
 }
 
-/// Where an insertion behind the sibling goes: behind a comment on the same line, if one is there.
+/// Returns the offset for inserting after `sibling`, skipping comments that end the same line.
 qsizetype insertionOffset(const XmlFile &file, int sibling)
 {
     const QStringView text = file.source.text();
     const XmlElement &element = file.index.element(sibling);
     const qsizetype end = lineEnd(text, element.endTag.end);
-    qsizetype at = element.endTag.end;
+    qsizetype position = element.endTag.end;
     for (const XmlMark &mark : file.index.marks()) {
-        if (mark.parent == element.parent && mark.span.begin >= at && mark.span.end <= end &&
-            text.sliced(at, mark.span.begin - at).trimmed().isEmpty())
-            at = mark.span.end;
+        if (mark.parent == element.parent && mark.span.begin >= position && mark.span.end <= end &&
+            text.sliced(position, mark.span.begin - position).trimmed().isEmpty())
+            position = mark.span.end;
     }
-    return text.sliced(at, end - at).trimmed().isEmpty() ? at : element.endTag.end;
+    return text.sliced(position, end - position).trimmed().isEmpty() ? position
+                                                                     : element.endTag.end;
 }
 
-/// Puts `body`, which begins with a line end, behind all content of `parent`.
+/// Returns the edit that appends `body`, which must begin with a line break, to the content of
+/// `parent`. Fails if `parent` contains only text.
 Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &body)
 {
     const QStringView text = file.source.text();
     const XmlElement &element = file.index.element(parent);
-    const QString closing = file.source.newline() + lineIndentation(file, parent);
+    const QString endTagPrefix = file.source.newline() + lineIndentation(file, parent);
     if (element.isSelfClosing()) {
         qsizetype begin = element.startTag.end - 2;
         while (text[begin - 1].isSpace())
             --begin;
         return TextEdit{{begin, element.startTag.end},
-                        u'>' + body + closing + u"</"_s + element.name + u'>'};
+                        u'>' + body + endTagPrefix + u"</"_s + element.name + u'>'};
     }
     if (element.children.isEmpty() && !element.text.trimmed().isEmpty())
         return fail(
             Text::tr("the element %1 contains text; elements cannot be added").arg(element.name),
             file.source.file(), file.source.lineAt(element.startTag.begin));
-    qsizetype at = element.content().end;
-    while (at > element.content().begin && text[at - 1].isSpace())
-        --at;
-    const bool hasClosingLine = text.sliced(at, element.content().end - at).contains(u'\n');
-    return TextEdit{{at, at}, hasClosingLine ? body : body + closing};
+    qsizetype position = element.content().end;
+    while (position > element.content().begin && text[position - 1].isSpace())
+        --position;
+    const bool hasClosingLine =
+        text.sliced(position, element.content().end - position).contains(u'\n');
+    return TextEdit{{position, position}, hasClosingLine ? body : body + endTagPrefix};
 }
 
-/// Puts the markup of each item on a line of its own; `addMarkup` adds it, for an indentation.
+/// Returns the edit that inserts each item on its own line. `addMarkup` is called to append the
+/// indented markup of one item.
 template <typename Items, typename AddMarkup>
-Result<TextEdit> insertEach(const XmlFile &file, int parent, int after, const Items &items,
-                            const AddMarkup &addMarkup)
+Result<TextEdit> insertEach(const XmlFile &file, int parent, int previousSibling,
+                            const Items &items, const AddMarkup &addMarkup)
 {
     QString body;
-    const Indentation indentation = childIndentation(file, parent, after);
-    const QString lineStart = file.source.newline() + indentation.own;
+    const Indentation indentation = childIndentation(file, parent, previousSibling);
+    const QString lineStart = file.source.newline() + indentation.prefix;
     for (const auto &item : items) {
         body += lineStart;
         if (const Result<> added = addMarkup(body, item, indentation); !added)
             return tl::unexpected(added.error());
     }
-    if (after < 0)
+    if (previousSibling < 0)
         return appendContent(file, parent, body);
-    const qsizetype at = insertionOffset(file, after);
-    return TextEdit{{at, at}, body};
+    const qsizetype position = insertionOffset(file, previousSibling);
+    return TextEdit{{position, position}, body};
 }
 
-/// An item and its markup in a file, without the texts of their leaves: others that differ only in
-/// those need no parser.
+/// A template made from one list item and its indented markup, with the leaf texts cut out. Items
+/// that differ only in their leaf texts can then be written without parsing them.
 class ItemPattern {
 public:
     ItemPattern() = default;
     ItemPattern(const XmlFile &item, const XmlFile &markup)
-        : m_item(withoutLeaves(item)),
-          m_markup(withoutLeaves(markup))
+        : m_itemParts(splitAtLeafTexts(item)),
+          m_markupParts(splitAtLeafTexts(markup))
     {
     }
 
-    /// Adds the markup of `item`; false if it is of another pattern.
+    /// Appends the markup for `item` to `body`. Returns false if the item does not fit the pattern.
     bool addMarkup(QString &body, QStringView item) const
     {
-        const qsizetype before = body.size();
-        for (qsizetype i = 0; i < m_item.size() && item.startsWith(m_item[i]); ++i) {
-            body += m_markup[i];
-            item = item.sliced(m_item[i].size());
-            if (i + 1 == m_item.size() && item.isEmpty())
+        const qsizetype originalSize = body.size();
+        for (qsizetype i = 0; i < m_itemParts.size() && item.startsWith(m_itemParts[i]); ++i) {
+            body += m_markupParts[i];
+            item = item.sliced(m_itemParts[i].size());
+            if (i + 1 == m_itemParts.size() && item.isEmpty())
                 return true;
             const QStringView leaf = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
-            if (!isPlain(leaf))
+            if (!isPlainText(leaf))
                 break;
             body += leaf;
             item = item.sliced(leaf.size());
         }
-        body.truncate(before);
+        body.truncate(originalSize);
         return false;
     }
 
 private:
-    /// A text on one line that stands for itself, in every encoding.
-    static bool isPlain(QStringView leaf)
+    /// Returns true if `leaf` is non-blank printable ASCII that needs no XML escaping.
+    static bool isPlainText(QStringView leaf)
     {
         return !leaf.trimmed().isEmpty() && std::ranges::all_of(leaf, [](QChar c) {
             return c >= u' ' && c < u'\x7f' && c != u'<' && c != u'>' && c != u'&';
         });
     }
 
-    static QStringList withoutLeaves(const XmlFile &fragment)
+    /// Splits the fragment's markup at its plain leaf texts and returns the parts between them.
+    static QStringList splitAtLeafTexts(const XmlFile &fragment)
     {
         const QStringView text = fragment.source.text();
         QStringList parts;
-        qsizetype done = 0;
+        qsizetype copiedUpTo = 0;
         for (const XmlElement &element : fragment.index.elements()) {
             const auto [begin, end] = element.content();
-            if (!element.children.isEmpty() || !isPlain(text.sliced(begin, end - begin)))
+            if (!element.children.isEmpty() || !isPlainText(text.sliced(begin, end - begin)))
                 continue;
-            parts.append(text.sliced(done, begin - done).toString());
-            done = end;
+            parts.append(text.sliced(copiedUpTo, begin - copiedUpTo).toString());
+            copiedUpTo = end;
         }
-        parts.append(text.sliced(done).toString());
+        parts.append(text.sliced(copiedUpTo).toString());
         return parts;
     }
 
-    QStringList m_item;
-    QStringList m_markup;
+    QStringList m_itemParts;
+    QStringList m_markupParts;
 };
 
 } // namespace
@@ -229,7 +238,8 @@ QStringView XmlFile::markup(int element) const
 
 Result<XmlFile> parseFragment(const QString &text, const QString &file)
 {
-    if (text.contains(QChar())) // which QXmlStreamReader takes between attributes
+    // QXmlStreamReader would accept a NUL character between attributes.
+    if (text.contains(QChar()))
         return fail(Text::tr("the new XML contains a NUL byte"), file);
     const Result<SourceText> source = SourceText::decode(text.toUtf8(), "UTF-8"_ba, file);
     if (!source)
@@ -242,48 +252,51 @@ Result<XmlFile> parseFragment(const QString &text, const QString &file)
 
 Indentation indentationOf(const XmlFile &file, int element)
 {
-    return {lineIndentation(file, element), unitNear(file, element)};
+    return {lineIndentation(file, element), nearestIndentStep(file, element)};
 }
 
-Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &piece,
+Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desired,
                                const Indentation &indentation)
 {
-    const QStringView text = piece.fragment.source.text();
-    const TextSpan span = piece.fragment.index.element(piece.element).span();
-    const qsizetype base = baseColumn(piece.fragment, piece.element);
+    const QStringView text = desired.fragment.source.text();
+    const TextSpan span = desired.fragment.index.element(desired.element).span();
+    const qsizetype base = baseColumn(desired.fragment, desired.element);
     QString result;
-    for (qsizetype at = span.begin; at < span.end;) {
-        const qsizetype end = std::min(nextLine(text, at), span.end);
-        if (at > span.begin && !isInValue(piece.fragment, at)) {
-            const qsizetype blanks = indentationAt(text, at).size();
-            const qsizetype own = std::max(qsizetype(0), blanks - base);
-            at += blanks;
-            if (at < lineEnd(text, at))
-                result += indentation.own + indentation.unit.repeated(own / kFragmentUnit) +
-                          QString(own % kFragmentUnit, u' ');
+    for (qsizetype position = span.begin; position < span.end;) {
+        const qsizetype end = std::min(nextLine(text, position), span.end);
+        if (position > span.begin && !isInValue(desired.fragment, position)) {
+            const qsizetype indentWidth = indentationAt(text, position).size();
+            const qsizetype depthInSpaces = std::max(qsizetype(0), indentWidth - base);
+            position += indentWidth;
+            if (position < lineEnd(text, position))
+                result += indentation.prefix +
+                          indentation.step.repeated(depthInSpaces / kFragmentIndentWidth) +
+                          QString(depthInSpaces % kFragmentIndentWidth, u' ');
         }
-        result += text.sliced(at, end - at);
-        at = end;
+        result += text.sliced(position, end - position);
+        position = end;
     }
     return encodableMarkup(file.source, result);
 }
 
-Result<TextEdit> insertElements(const XmlFile &file, int parent, int after,
-                                const QList<FragmentElement> &pieces)
+Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
+                                const QList<FragmentElement> &elements)
 {
-    return insertEach(file, parent, after, pieces,
-                      [&](QString &body, const FragmentElement &piece, const Indentation &level) {
-                          return indentedMarkup(file, piece, level).map([&](const QString &markup) {
-                              body += markup;
-                          });
-                      });
+    return insertEach(
+        file, parent, previousSibling, elements,
+        [&](QString &body, const FragmentElement &desired, const Indentation &indentation) {
+            return indentedMarkup(file, desired, indentation).map([&](const QString &markup) {
+                body += markup;
+            });
+        });
 }
 
-Result<TextEdit> insertItems(const XmlFile &file, int parent, int after, const QStringList &items)
+Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
+                             const QStringList &items)
 {
     ItemPattern pattern;
     return insertEach(
-        file, parent, after, items,
+        file, parent, previousSibling, items,
         [&](QString &body, const QString &item, const Indentation &indentation) -> Result<> {
             if (pattern.addMarkup(body, item))
                 return {};
@@ -291,10 +304,10 @@ Result<TextEdit> insertItems(const XmlFile &file, int parent, int after, const Q
             if (!fragment)
                 return tl::unexpected(fragment.error());
             const Result<QString> markup = indentedMarkup(file, {*fragment, 0}, indentation);
-            const Result<XmlFile> written = markup.and_then(
+            const Result<XmlFile> parsedMarkup = markup.and_then(
                 [&](const QString &text) { return parseFragment(text, file.source.file()); });
-            if (written)
-                pattern = ItemPattern(*fragment, *written);
+            if (parsedMarkup)
+                pattern = ItemPattern(*fragment, *parsedMarkup);
             return markup.map([&](const QString &text) { body += text; });
         });
 }

@@ -10,49 +10,54 @@
 
 namespace das {
 
-/// A file, or a fragment that is to be put into one, with its index: what every XML edit needs.
+/// The text and the index of an XML file, or of a fragment that will be inserted into a file.
 struct XmlFile {
     SourceText source;
     XmlIndex index;
 
-    /// One of its elements, from the begin of its start tag to the end of its end tag.
+    /// Returns the source text of the element with this ID, including its start and end tags.
     QStringView markup(int element) const;
 };
 
-/// Parses `text`, which has one root element; blank lines round it are dropped. Errors name `file`,
-/// which it is meant for.
+/// Parses an XML fragment with one root element. `file` is the name of the destination file, for
+/// error messages. Fails if the text contains a NUL character or XmlIndex::build() rejects it.
 Result<XmlFile> parseFragment(const QString &text, const QString &file);
 
-/// One element of a fragment.
+/// Refers to one element of a parsed XML fragment by its ID. The root element has the ID 0.
 struct FragmentElement {
     const XmlFile &fragment;
     int element = 0;
 };
 
-/// What a line begins with: at one level, and more for each level below.
+/// The leading whitespace of an element and of the lines nested in it.
 struct Indentation {
-    QString own;
-    QString unit;
+    QString prefix; ///< The whitespace before the element itself.
+    QString step;   ///< The whitespace that each nesting level adds.
 };
 
-/// The indentation of `element`, and of lines below it.
+/// Returns the indentation of `element` and the step by which its children are indented.
 Indentation indentationOf(const XmlFile &file, int element);
 
-/// An element of a fragment as it must stand in `file`: nested lines, 4 blanks a level in the
-/// fragment, get the indentation and the line ends of the file. Lines of leaf texts are kept.
-Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &piece,
+/// Returns the markup of `desired` with the given indentation and the line breaks of `file`.
+///
+/// The fragment must be indented by 4 spaces per level. Lines inside leaf texts and attribute
+/// values are not reindented. Fails if encodableMarkup() fails.
+Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desired,
                                const Indentation &indentation);
 
-/// Puts the pieces on lines of their own behind the sibling `after`, or behind everything else in
-/// `parent` if `after` is -1.
-Result<TextEdit> insertElements(const XmlFile &file, int parent, int after,
-                                const QList<FragmentElement> &pieces);
+/// Returns the edit that inserts the elements, each on its own line, after `previousSibling`, or at
+/// the end of `parent` if `previousSibling` is -1.
+///
+/// Fails if `parent` contains only text or if the file's encoding cannot represent the markup.
+Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
+                                const QList<FragmentElement> &elements);
 
-/// As insertElements(), for the items of a list, which are mostly alike but for the texts of their
-/// leaves: only the first of such is parsed.
-Result<TextEdit> insertItems(const XmlFile &file, int parent, int after, const QStringList &items);
+/// Works like insertElements(), but takes unparsed XML fragments and also fails if one is
+/// malformed. Consecutive items that differ only in their leaf texts are parsed only once.
+Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
+                             const QStringList &items);
 
-/// Takes the element out, with its line if nothing else stands there.
+/// Returns the edit that removes the element, and its line if nothing else is on that line.
 TextEdit removeElement(const XmlFile &file, int element);
 
 } // namespace das

@@ -12,70 +12,79 @@
 
 namespace das {
 
+/// An attribute of an XML element and its position in the source text.
 struct XmlAttribute {
-    QString name;       ///< qualified
-    QString value;      ///< unescaped and normalised
-    TextSpan span;      ///< from the name to the closing quote
-    TextSpan valueSpan; ///< between the quotes
+    QString name;       ///< The qualified name, including any namespace prefix.
+    QString value;      ///< The unescaped value, with whitespace normalized as XML requires.
+    TextSpan span;      ///< The span from the attribute's name to its closing quote.
+    TextSpan valueSpan; ///< The span between the quotes.
 
     bool operator==(const XmlAttribute &) const = default;
 };
 
+/// An XML element and its position in the source text. Element IDs are indexes into
+/// XmlIndex::elements().
 struct XmlElement {
-    QString name; ///< qualified
-    int parent = -1;
-    QList<int> children; ///< the element children
+    QString name;        ///< The qualified name, including any namespace prefix.
+    int parent = -1;     ///< The ID of the parent element, or -1 for the root.
+    QList<int> children; ///< The IDs of the child elements.
     QList<XmlAttribute> attributes;
-    QString text; ///< own text, unescaped: not that of the children, without comments
+    QString text; ///< The unescaped text, excluding comments and the text of child elements.
     TextSpan startTag;
-    TextSpan endTag; ///< empty, behind the start tag, for `<x/>`
+    TextSpan endTag; ///< For a self-closing element, this is an empty span after the start tag.
 
     bool isSelfClosing() const { return endTag.begin == endTag.end; }
     TextSpan span() const { return {startTag.begin, endTag.end}; }
     TextSpan content() const { return {startTag.end, endTag.begin}; }
-    /// nullptr if it has none of that name.
+    /// Returns the attribute with this name, or nullptr if the element has none.
     const XmlAttribute *attribute(const QString &attributeName) const;
 
     bool operator==(const XmlElement &) const = default;
 };
 
-/// A comment or a processing instruction.
+/// The position of an XML comment or processing instruction.
 struct XmlMark {
     bool isComment = true;
-    int parent = -1;
+    int parent = -1; ///< The ID of the enclosing element, or -1 outside the root element.
     TextSpan span;
 
     bool operator==(const XmlMark &) const = default;
 };
 
-/// Where elements, attributes and comments stand in the text, measured while QXmlStreamReader
-/// reads it: a token ends at characterOffset(), a tag begins at the last `<` before that.
+/// Records the positions of all elements, attributes and comments in the text of an XML file, so
+/// that editors can change a value without rewriting the rest of the file.
 class XmlIndex {
 public:
-    /// Fails, with the line, on malformed XML, more than 200 levels, a tag of very many attributes,
-    /// and a document type with an internal subset or undeclared entities (their expansion has no
-    /// place in the text).
+    /// Parses `source`, or reuses a cached index of the same text.
+    ///
+    /// Fails with a line number if the XML is malformed, nests more than 200 levels deep, uses an
+    /// undeclared entity or is rejected by checkXmlCost().
     static Result<XmlIndex> build(const SourceText &source);
 
     const QList<XmlElement> &elements() const { return m_elements; }
     const XmlElement &element(int id) const { return m_elements[id]; }
+    /// Returns the comments and processing instructions in document order.
     const QList<XmlMark> &marks() const { return m_marks; }
-    /// The elements that the path, without its attribute, names; it may begin below an element.
-    QList<int> find(const XmlPath &path, int below = -1) const;
-    bool satisfies(int id, const XmlStep &step) const;
-    /// What the text that comes of the edit keeps, for build() to go on from; may be nullptr.
-    std::shared_ptr<const XmlIndex> outdatedBy(const TextEdit &edit) const;
+    /// Returns the IDs of the elements that match `path`, ignoring its attribute. If `context` is
+    /// an element ID, the first step matches the children of that element instead of the root.
+    QList<int> find(const XmlPath &path, int context = -1) const;
+    /// Returns true if the element has the name of `step` and fulfils all its predicates.
+    bool matchesStep(int id, const XmlStep &step) const;
+    /// Returns a copy that records `edit` as pending, so that build() can update the index without
+    /// parsing the whole file. Returns nullptr if another edit is already pending.
+    std::shared_ptr<const XmlIndex> withPendingEdit(const TextEdit &edit) const;
 
 private:
-    friend class XmlMeasurer;
+    friend class XmlIndexBuilder;
 
-    /// The index of the text with m_edit made. Only the element round the edit is read again, all
-    /// else moves; nothing if that element holds others.
-    std::optional<XmlIndex> moved(const SourceText &edited) const;
+    /// Returns the index of the edited text by parsing only the edited element and shifting all
+    /// later offsets. Returns nullopt unless the edit is confined to one leaf without comments.
+    std::optional<XmlIndex> applyPendingEdit(const SourceText &edited) const;
 
-    QList<XmlElement> m_elements; ///< in document order; the first one is the root
+    QList<XmlElement> m_elements; ///< All elements in document order, starting with the root.
     QList<XmlMark> m_marks;
-    std::optional<TextEdit> m_edit; ///< by which the text differs from the one that was measured
+    /// An edit that has been applied to the text but is not yet reflected in the offsets.
+    std::optional<TextEdit> m_pendingEdit;
 };
 
 } // namespace das

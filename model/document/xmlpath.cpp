@@ -15,15 +15,15 @@ public:
     Result<XmlPath> read()
     {
         XmlPath path;
-        while (m_at < m_text.size()) {
-            if (!take(u'/'))
-                return expected(u"/"_s);
-            if (!path.steps.isEmpty() && take(u'@')) {
+        while (m_position < m_text.size()) {
+            if (!consume(u'/'))
+                return syntaxError(u"/"_s);
+            if (!path.steps.isEmpty() && consume(u'@')) {
                 path.attribute = takeName();
                 if (path.attribute.isEmpty())
-                    return expected(attributeName());
-                if (m_at < m_text.size())
-                    return expected(Text::tr("the end of the path"));
+                    return syntaxError(expectedNameText());
+                if (m_position < m_text.size())
+                    return syntaxError(Text::tr("the end of the path"));
                 return path;
             }
             Result<XmlStep> step = readStep();
@@ -32,7 +32,7 @@ public:
             path.steps.append(*std::move(step));
         }
         if (path.steps.isEmpty())
-            return expected(u"/"_s);
+            return syntaxError(u"/"_s);
         return path;
     }
 
@@ -41,8 +41,8 @@ private:
     {
         XmlStep step{takeName(), {}};
         if (step.name.isEmpty())
-            return expected(Text::tr("an element name"));
-        while (take(u'[')) {
+            return syntaxError(Text::tr("an element name"));
+        while (consume(u'[')) {
             Result<XmlPredicate> predicate = readPredicate();
             if (!predicate)
                 return tl::unexpected(predicate.error());
@@ -54,68 +54,70 @@ private:
     Result<XmlPredicate> readPredicate()
     {
         XmlPredicate predicate;
-        if (take(u'.')) {
-            predicate.of = XmlPredicate::Of::OwnText;
+        if (consume(u'.')) {
+            predicate.subject = XmlPredicate::Subject::OwnText;
         } else {
-            predicate.of = take(u'@') ? XmlPredicate::Of::Attribute : XmlPredicate::Of::Child;
+            predicate.subject =
+                consume(u'@') ? XmlPredicate::Subject::Attribute : XmlPredicate::Subject::Child;
             predicate.name = takeName();
             if (predicate.name.isEmpty())
-                return expected(attributeName());
+                return syntaxError(expectedNameText());
         }
-        if (!take(u'='))
-            return expected(u"="_s);
-        const QChar quote = m_at < m_text.size() ? m_text[m_at] : QChar();
+        if (!consume(u'='))
+            return syntaxError(u"="_s);
+        const QChar quote = m_position < m_text.size() ? m_text[m_position] : QChar();
         if (quote != u'\'' && quote != u'"')
-            return expected(Text::tr("a quoted value"));
-        const qsizetype end = m_text.indexOf(quote, m_at + 1);
+            return syntaxError(Text::tr("a quoted value"));
+        const qsizetype end = m_text.indexOf(quote, m_position + 1);
         if (end < 0)
-            return expected(Text::tr("a closing quote"));
-        predicate.value = m_text.sliced(m_at + 1, end - m_at - 1).toString();
-        m_at = end + 1;
-        if (!take(u']'))
-            return expected(u"]"_s);
+            return syntaxError(Text::tr("a closing quote"));
+        predicate.value = m_text.sliced(m_position + 1, end - m_position - 1).toString();
+        m_position = end + 1;
+        if (!consume(u']'))
+            return syntaxError(u"]"_s);
         return predicate;
     }
 
-    bool take(QChar wanted)
+    bool consume(QChar character)
     {
-        if (m_at >= m_text.size() || m_text[m_at] != wanted)
+        if (m_position >= m_text.size() || m_text[m_position] != character)
             return false;
-        ++m_at;
+        ++m_position;
         return true;
     }
 
     QString takeName()
     {
-        const auto startsName = [](QChar c) { return c.isLetter() || c == u'_' || c == u':'; };
-        const auto inName = [&](QChar c) {
-            return startsName(c) || c.isDigit() || c == u'-' || c == u'.';
+        const auto isNameStart = [](QChar c) { return c.isLetter() || c == u'_' || c == u':'; };
+        const auto isNameCharacter = [&](QChar c) {
+            return isNameStart(c) || c.isDigit() || c == u'-' || c == u'.';
         };
-        const qsizetype begin = m_at;
-        if (m_at < m_text.size() && startsName(m_text[m_at])) {
-            while (m_at < m_text.size() && inName(m_text[m_at]))
-                ++m_at;
+        const qsizetype begin = m_position;
+        if (m_position < m_text.size() && isNameStart(m_text[m_position])) {
+            while (m_position < m_text.size() && isNameCharacter(m_text[m_position]))
+                ++m_position;
         }
-        return m_text.sliced(begin, m_at - begin).toString();
+        return m_text.sliced(begin, m_position - begin).toString();
     }
 
-    static QString attributeName() { return Text::tr("a name"); }
+    static QString expectedNameText() { return Text::tr("a name"); }
 
-    tl::unexpected<Error> expected(const QString &what) const
+    tl::unexpected<Error> syntaxError(const QString &expectedToken) const
     {
         return fail(Text::tr("the path %1 is not valid: expected %2 at column %3")
-                        .arg(m_text.toString(), what, QString::number(m_at + 1)));
+                        .arg(m_text.toString(), expectedToken, QString::number(m_position + 1)));
     }
 
     QStringView m_text;
-    qsizetype m_at = 0;
+    qsizetype m_position = 0;
 };
 
 QString predicateText(const XmlPredicate &predicate)
 {
-    const QString subject = predicate.of == XmlPredicate::Of::OwnText     ? u"."_s
-                            : predicate.of == XmlPredicate::Of::Attribute ? u'@' + predicate.name
-                                                                          : predicate.name;
+    const QString subject = predicate.subject == XmlPredicate::Subject::OwnText ? u"."_s
+                            : predicate.subject == XmlPredicate::Subject::Attribute
+                                ? u'@' + predicate.name
+                                : predicate.name;
     const QChar quote = predicate.value.contains(u'\'') ? u'"' : u'\'';
     return u'[' + subject + u'=' + quote + predicate.value + quote + u']';
 }

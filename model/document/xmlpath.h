@@ -8,42 +8,43 @@
 
 namespace das {
 
-/// A condition in brackets; texts are compared exactly, after unescaping and trimming.
+/// A bracketed condition in an XML path. Values are compared after unescaping and trimming.
 struct XmlPredicate {
-    enum class Of : quint8 {
-        Attribute, ///< [@name='value']
-        Child,     ///< [name='value']: an element child with that own text
-        OwnText,   ///< [.='value']
+    enum class Subject : quint8 {
+        Attribute, ///< `[@name='value']` tests the value of an attribute.
+        Child,     ///< `[name='value']` tests the text of a child element.
+        OwnText,   ///< `[.='value']` tests the text of the element itself.
     };
-    Of of = Of::Attribute;
-    QString name; ///< empty for OwnText
+    Subject subject = Subject::Attribute;
+    QString name; ///< The name of the attribute or child element. It is empty for OwnText.
     QString value;
 
     bool operator==(const XmlPredicate &) const = default;
 };
 
-/// One element of a path.
+/// One step of an XML path: an element name and the predicates that the element must fulfil.
 struct XmlStep {
-    QString name; ///< qualified, as written in the file; namespaces are not processed
+    QString name; ///< The element name as written in the file, including any namespace prefix.
     QList<XmlPredicate> predicates;
 
     bool operator==(const XmlStep &) const = default;
 };
 
-/// A place in an XML file: elements from the root on, and perhaps an attribute of the last one.
+/// A path in a small subset of XPath: element steps from the root, and an optional attribute.
 struct XmlPath {
     QList<XmlStep> steps;
-    QString attribute; ///< empty: the element itself
+    QString attribute; ///< An attribute of the last element, or empty to select the element.
 
-    /// The same path without its last `count` steps, and without attribute.
+    /// Returns the path without its attribute and without its last `count` steps.
     XmlPath parent(qsizetype count = 1) const;
-    /// The path in its own language.
+    /// Returns the path in the syntax that parseXmlPath() accepts.
     QString text() const;
 
     bool operator==(const XmlPath &) const = default;
 };
 
-/// Reads `/a/b[@n='v'][child="v"][.='v']/@x`. Errors name the path and the column.
+/// Parses a path such as `/a/b[@n='v'][child="v"][.='v']/@x`. Fails on a syntax error, with a
+/// message that contains the path and the column.
 Result<XmlPath> parseXmlPath(QStringView text);
 
 } // namespace das

@@ -12,8 +12,8 @@ namespace das {
 
 namespace {
 
-/// What tells an element from siblings of the same name: the attribute `name`, `id` or `key`, else
-/// the text of a child `name`.
+/// Distinguishes an element from siblings of the same name: by its attribute `name`, `id` or `key`,
+/// or otherwise by the text of its child element `name`.
 struct Identity {
     QString attribute;
     QString child;
@@ -35,78 +35,84 @@ Identity identityOf(const XmlIndex &index, int id)
     return {};
 }
 
-/// Whether the element already says all that the piece says.
-bool saysSame(const XmlFile &file, int element, const FragmentElement &piece)
+/// Returns true if merging `desired` into the element would change nothing.
+bool isAlreadyMerged(const XmlFile &file, int element, const FragmentElement &desired)
 {
-    const Result<QList<TextEdit>> edits = reconcileElement(file, element, piece);
+    const Result<QList<TextEdit>> edits = reconcileElement(file, element, desired);
     return edits && edits->isEmpty();
 }
 
-/// Which element child of the file stands for which child of the fragment.
-class Pairing {
+/// Matches the children of a fragment's element to the existing children of an element in the file.
+class ChildPairing {
 public:
-    Pairing(const XmlFile &file, int parent, const FragmentElement &piece)
+    ChildPairing(const XmlFile &file, int parent, const FragmentElement &desired)
         : m_file(file),
-          m_piece(piece)
+          m_desired(desired)
     {
         for (const int child : file.index.element(parent).children)
-            m_present[file.index.element(child).name].append(child);
+            m_existingByName[file.index.element(child).name].append(child);
         for (const int child : wanted())
-            m_missing[piece.fragment.index.element(child).name].append(child);
-        for (auto it = m_missing.begin(); it != m_missing.end(); ++it)
-            pairSameName(it.value(), m_present[it.key()]);
+            m_unpairedByName[desired.fragment.index.element(child).name].append(child);
+        for (auto it = m_unpairedByName.begin(); it != m_unpairedByName.end(); ++it)
+            pairSameName(it.value(), m_existingByName[it.key()]);
     }
 
     const QList<int> &wanted() const
     {
-        return m_piece.fragment.index.element(m_piece.element).children;
+        return m_desired.fragment.index.element(m_desired.element).children;
     }
+    /// Returns the ID of the file's element that matches the fragment's child, or -1 if none does.
     int partnerOf(int wantedChild) const { return m_partners.value(wantedChild, -1); }
 
 private:
-    /// Pairs what is alone of its name; else equal ones, then those of one identity, in order.
-    void pairSameName(QList<int> &wanted, QList<int> &present)
+    /// Pairs children that have the same element name. A single child on each side is paired unless
+    /// the identifying attributes differ. Otherwise, children that need no edit are paired first,
+    /// followed by children with equal identity.
+    void pairSameName(QList<int> &wanted, QList<int> &existing)
     {
         const auto identity = [this](int child) {
-            return identityOf(m_piece.fragment.index, child);
+            return identityOf(m_desired.fragment.index, child);
         };
-        const auto presentIdentity = [this](int child) { return identityOf(m_file.index, child); };
-        if (wanted.size() == 1 && present.size() == 1) {
-            if (identity(wanted.first()).attribute == presentIdentity(present.first()).attribute)
-                m_partners.insert(wanted.first(), present.first());
+        const auto existingIdentity = [this](int child) { return identityOf(m_file.index, child); };
+        if (wanted.size() == 1 && existing.size() == 1) {
+            if (identity(wanted.first()).attribute == existingIdentity(existing.first()).attribute)
+                m_partners.insert(wanted.first(), existing.first());
             return;
         }
-        pairWhere(wanted, present, [&](int mine, int theirs) {
-            return saysSame(m_file, theirs, {m_piece.fragment, mine});
+        pairWhere(wanted, existing, [&](int wantedChild, int existingChild) {
+            return isAlreadyMerged(m_file, existingChild, {m_desired.fragment, wantedChild});
         });
-        pairWhere(wanted, present,
-                  [&](int mine, int theirs) { return identity(mine) == presentIdentity(theirs); });
+        pairWhere(wanted, existing, [&](int wantedChild, int existingChild) {
+            return identity(wantedChild) == existingIdentity(existingChild);
+        });
     }
 
-    template <typename Fits>
-    void pairWhere(QList<int> &wanted, QList<int> &present, const Fits &fits)
+    template <typename Predicate>
+    void pairWhere(QList<int> &wanted, QList<int> &existing, const Predicate &isMatch)
     {
-        for (auto mine = wanted.begin(); mine != wanted.end();) {
-            const auto partner = std::find_if(present.begin(), present.end(),
-                                              [&](int theirs) { return fits(*mine, theirs); });
-            if (partner == present.end()) {
-                ++mine;
+        for (auto wantedChild = wanted.begin(); wantedChild != wanted.end();) {
+            const auto partner =
+                std::find_if(existing.begin(), existing.end(), [&](int existingChild) {
+                    return isMatch(*wantedChild, existingChild);
+                });
+            if (partner == existing.end()) {
+                ++wantedChild;
                 continue;
             }
-            m_partners.insert(*mine, *partner);
-            present.erase(partner);
-            mine = wanted.erase(mine);
+            m_partners.insert(*wantedChild, *partner);
+            existing.erase(partner);
+            wantedChild = wanted.erase(wantedChild);
         }
     }
 
     const XmlFile &m_file;
-    const FragmentElement &m_piece;
-    QHash<QString, QList<int>> m_present;
-    QHash<QString, QList<int>> m_missing;
+    const FragmentElement &m_desired;
+    QHash<QString, QList<int>> m_existingByName;
+    QHash<QString, QList<int>> m_unpairedByName;
     QHash<int, int> m_partners;
 };
 
-/// Appends the edits, or hands the error on.
+/// Accumulates text edits. If any added result is an error, result() returns the last such error.
 class EditCollector {
 public:
     void add(Result<QList<TextEdit>> edits)
@@ -136,31 +142,32 @@ private:
 };
 
 Result<QList<TextEdit>> replaceElement(const XmlFile &file, int element,
-                                       const FragmentElement &piece)
+                                       const FragmentElement &desired)
 {
-    const Result<QString> markup = indentedMarkup(file, piece, indentationOf(file, element));
+    const Result<QString> markup = indentedMarkup(file, desired, indentationOf(file, element));
     if (!markup)
         return tl::unexpected(markup.error());
     return QList<TextEdit>{{file.index.element(element).span(), *markup}};
 }
 
-Result<QList<TextEdit>> reconcileNested(const XmlFile &file, int element,
-                                        const FragmentElement &piece)
+Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
+                                           const FragmentElement &desired)
 {
     EditCollector edits;
-    const Pairing pairing(file, element, piece);
-    QMap<int, QList<FragmentElement>> inserted; // by the sibling that they follow
-    int previous = -1;
+    const ChildPairing pairing(file, element, desired);
+    // The new elements, keyed by the ID of the sibling that they follow.
+    QMap<int, QList<FragmentElement>> insertions;
+    int previousSibling = -1;
     for (const int wanted : pairing.wanted()) {
         const int partner = pairing.partnerOf(wanted);
         if (partner < 0) {
-            inserted[previous].append({piece.fragment, wanted});
+            insertions[previousSibling].append({desired.fragment, wanted});
             continue;
         }
-        edits.add(reconcileElement(file, partner, {piece.fragment, wanted}));
-        previous = partner;
+        edits.add(reconcileElement(file, partner, {desired.fragment, wanted}));
+        previousSibling = partner;
     }
-    for (auto it = inserted.cbegin(); it != inserted.cend(); ++it)
+    for (auto it = insertions.cbegin(); it != insertions.cend(); ++it)
         edits.add(insertElements(file, element, it.key(), it.value()));
     return edits.result();
 }
@@ -168,41 +175,41 @@ Result<QList<TextEdit>> reconcileNested(const XmlFile &file, int element,
 } // namespace
 
 Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
-                                         const FragmentElement &piece)
+                                         const FragmentElement &desired)
 {
-    const XmlElement &present = file.index.element(element);
-    const XmlElement &wanted = piece.fragment.index.element(piece.element);
-    const bool presentIsText = present.children.isEmpty() && !present.text.trimmed().isEmpty();
+    const XmlElement &existing = file.index.element(element);
+    const XmlElement &wanted = desired.fragment.index.element(desired.element);
+    const bool existingIsText = existing.children.isEmpty() && !existing.text.trimmed().isEmpty();
     const bool wantedIsText = wanted.children.isEmpty() && !wanted.text.trimmed().isEmpty();
-    if (present.name != wanted.name || (presentIsText && !wanted.children.isEmpty()) ||
-        (wantedIsText && !present.children.isEmpty()))
-        return replaceElement(file, element, piece);
+    if (existing.name != wanted.name || (existingIsText && !wanted.children.isEmpty()) ||
+        (wantedIsText && !existing.children.isEmpty()))
+        return replaceElement(file, element, desired);
     EditCollector edits;
     for (const XmlAttribute &attribute : wanted.attributes)
         edits.add(setAttribute(file, element, attribute.name, attribute.value));
-    if (presentIsText || wantedIsText)
+    if (existingIsText || wantedIsText)
         edits.add(setElementText(file, element, wanted.text, file.source));
     else if (!wanted.children.isEmpty())
-        edits.add(reconcileNested(file, element, piece));
+        edits.add(mergeChildElements(file, element, desired));
     return edits.result();
 }
 
 Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent, const QStringList &items)
 {
     EditCollector edits;
-    const QList<int> &present = file.index.element(parent).children;
-    const qsizetype common = std::min(present.size(), items.size());
-    for (qsizetype i = 0; i < common; ++i) {
+    const QList<int> &existing = file.index.element(parent).children;
+    const qsizetype pairedCount = std::min(existing.size(), items.size());
+    for (qsizetype i = 0; i < pairedCount; ++i) {
         const Result<XmlFile> item = parseFragment(items[i], file.source.file());
         if (!item)
             return tl::unexpected(item.error());
-        edits.add(reconcileElement(file, present[i], {*item, 0}));
+        edits.add(reconcileElement(file, existing[i], {*item, 0}));
     }
-    for (qsizetype i = common; i < present.size(); ++i)
-        edits.add(removeElement(file, present[i]));
-    if (common < items.size())
-        edits.add(
-            insertItems(file, parent, present.isEmpty() ? -1 : present.last(), items.mid(common)));
+    for (qsizetype i = pairedCount; i < existing.size(); ++i)
+        edits.add(removeElement(file, existing[i]));
+    if (pairedCount < items.size())
+        edits.add(insertItems(file, parent, existing.isEmpty() ? -1 : existing.last(),
+                              items.mid(pairedCount)));
     return edits.result();
 }
 

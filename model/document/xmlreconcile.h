@@ -4,13 +4,17 @@
 
 namespace das {
 
-/// The edits that make `element` say what the piece says, leaf by leaf. Comments, attributes and
-/// elements that the piece does not have are kept.
+/// Returns the edits that merge the attributes, texts and children of `desired` into `element`.
+///
+/// Comments, attributes and elements that `desired` lacks are kept. The element is replaced if the
+/// names differ, or if one contains text and the other contains elements. Fails if a value cannot
+/// be written to the file.
 Result<QList<TextEdit>> reconcileElement(const XmlFile &file, int element,
-                                         const FragmentElement &piece);
+                                         const FragmentElement &desired);
 
-/// The edits that make the element children of `parent` exactly `items`, which are
-/// fragments.
+/// Returns the edits that merge the XML fragments in `items` into the children of `parent`, by
+/// position. Surplus children are removed and missing ones are appended. Fails if a fragment is
+/// malformed or cannot be written to the file.
 Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
                                           const QStringList &items);
 

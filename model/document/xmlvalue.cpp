@@ -7,24 +7,24 @@ namespace das {
 
 namespace {
 
-/// The pieces of a leaf's content that are not comments or processing instructions.
+/// Returns the spans of a leaf element's content between its comments and processing instructions.
 QList<TextSpan> textSpans(const XmlFile &file, int element)
 {
     const TextSpan content = file.index.element(element).content();
     QList<TextSpan> spans;
-    qsizetype at = content.begin;
+    qsizetype offset = content.begin;
     for (const XmlMark &mark : file.index.marks()) {
         if (mark.parent != element)
             continue;
-        spans.append({at, mark.span.begin});
-        at = mark.span.end;
+        spans.append({offset, mark.span.begin});
+        offset = mark.span.end;
     }
-    spans.append({at, content.end});
+    spans.append({offset, content.end});
     return spans;
 }
 
-/// The piece that takes the value: the first one that is more than white space, else the last.
-qsizetype valueSpan(QStringView text, const QList<TextSpan> &spans)
+/// Returns the index of the span that receives the new value: the first non-blank one, or the last.
+qsizetype valueSpanIndex(QStringView text, const QList<TextSpan> &spans)
 {
     for (qsizetype i = 0; i < spans.size(); ++i) {
         const auto [begin, end] = spans[i];
@@ -58,9 +58,9 @@ Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const Q
     }
     QList<TextEdit> edits;
     const QList<TextSpan> spans = textSpans(file, element);
-    const qsizetype taker = valueSpan(file.source.text(), spans);
+    const qsizetype valueIndex = valueSpanIndex(file.source.text(), spans);
     for (qsizetype i = 0; i < spans.size(); ++i) {
-        if (i == taker)
+        if (i == valueIndex)
             edits.append({spans[i], *text});
         else if (spans[i].begin < spans[i].end)
             edits.append({spans[i], {}});
@@ -72,18 +72,19 @@ Result<QList<TextEdit>> setAttribute(const XmlFile &file, int element, const QSt
                                      const QString &value)
 {
     const XmlElement &owner = file.index.element(element);
-    const XmlAttribute *present = owner.attribute(name);
-    if (present && present->value == value)
+    const XmlAttribute *existing = owner.attribute(name);
+    if (existing && existing->value == value)
         return QList<TextEdit>();
-    const QChar quote = present ? file.source.text()[present->span.end - 1] : u'"';
+    const QChar quote = existing ? file.source.text()[existing->span.end - 1] : u'"';
     const Result<QString> text = escapedXmlAttribute(file.source, value, quote);
     if (!text)
         return tl::unexpected(text.error());
-    if (present)
-        return QList<TextEdit>{{present->valueSpan, *text}};
-    const qsizetype at = owner.attributes.isEmpty() ? owner.startTag.begin + 1 + owner.name.size()
-                                                    : owner.attributes.last().span.end;
-    return QList<TextEdit>{{{at, at}, u' ' + name + u"=\""_s + *text + u'"'}};
+    if (existing)
+        return QList<TextEdit>{{existing->valueSpan, *text}};
+    const qsizetype offset = owner.attributes.isEmpty()
+                                 ? owner.startTag.begin + 1 + owner.name.size()
+                                 : owner.attributes.last().span.end;
+    return QList<TextEdit>{{{offset, offset}, u' ' + name + u"=\""_s + *text + u'"'}};
 }
 
 } // namespace das

@@ -4,12 +4,15 @@
 
 namespace das {
 
-/// The edits that make `value` the text of a leaf element; comments in it stay. `target` is the
-/// file whose encoding and line ends count. Fails if the element has element children.
+/// Returns the edits that set the text of a leaf element and preserve the comments inside it.
+///
+/// `target` is the file whose encoding and line breaks are used. Fails if the element has child
+/// elements or if `value` contains a character that XML does not allow.
 Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const QString &value,
                                        const SourceText &target);
 
-/// The edits that give an element's attribute `value`; a new one goes behind the last one.
+/// Returns the edits that set an attribute. A new attribute is added after the existing ones. Fails
+/// if `value` contains a character that XML does not allow.
 Result<QList<TextEdit>> setAttribute(const XmlFile &file, int element, const QString &name,
                                      const QString &value);
 

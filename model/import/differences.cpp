@@ -35,12 +35,12 @@ bool differs(const HomeValue &value, const EditOp &op, const QString &wanted)
 Fault changeAt(const EditTemplate &place, const HomeReading &home, const QString &present,
                const QString &wanted)
 {
-    const QString why = profileText(place.op.why);
+    const QString why = profileText(place.op.reason);
     const bool isGuess = place.op.id == "tasks.serverCount"_L1 && !home.rolesAreKnown;
     if (!place.issue.isEmpty() && place.what.isEmpty() && !isGuess)
         return {place.issue,
                 present.isEmpty()
-                    ? Text::tr("%1 has no %2").arg(home.id, place.op.at.section(u'/', -1))
+                    ? Text::tr("%1 has no %2").arg(home.id, place.op.location.section(u'/', -1))
                     : Text::tr("%1 has \"%2\", but needs \"%3\"").arg(home.id, present, wanted),
                 why + u'.', Text::tr("Set \"%1\" there").arg(wanted)};
     return {u"import.change"_s,
@@ -152,7 +152,7 @@ void findChanges(ImportNotes &notes)
             const HomeValue value = home.at(id);
             const bool isAlone = !home.isClustered && id.startsWith("clustering."_L1) &&
                                  id != "clustering.enable"_L1;
-            if (place.op.why.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
+            if (place.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
                 isAlone || home.ignores(id) || !facts.hold(place.when))
                 continue;
             const QString wanted = filledIn(place.op.value, facts);

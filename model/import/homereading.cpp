@@ -9,7 +9,7 @@ namespace {
 /// Notes the first element on the way to a place that stands several times.
 void findRepeated(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
-    const XmlPath path = parseXmlPath(place.op.at).value_or(XmlPath());
+    const XmlPath path = parseXmlPath(place.op.location).value_or(XmlPath());
     const PackElement file{&files.document(place.path, place.kind)};
     for (qsizetype depth = 2; depth <= path.steps.size(); ++depth) {
         const QString way = XmlPath{path.steps.first(depth), {}}.text();
@@ -29,7 +29,7 @@ void findRepeated(PackFiles &files, const EditTemplate &place, HomeReading &home
 void findGlued(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
     const PackDocument &file = files.document(place.path, place.kind);
-    const QString &key = place.op.at;
+    const QString &key = place.op.location;
     for (const Property &entry : propertiesOf(file.source)) {
         if (entry.key.size() > key.size() && entry.key.startsWith(key) &&
             entry.key[key.size()] != u'.')
@@ -59,10 +59,10 @@ Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &pr
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
     const Facts facts = FactsOfNodes(profile, {}, {}, home.names).of({});
     for (const EditTemplate &place : profile.places) {
-        if (place.op.secret || place.op.at.contains("${item."_L1))
+        if (place.op.secret || place.op.location.contains("${item."_L1))
             continue;
         home.values.insert(place.op.id, files.value(place, facts));
-        if (!place.op.why.isEmpty() &&
+        if (!place.op.reason.isEmpty() &&
             (place.path.endsWith("/carbon.xml"_L1) || place.path.endsWith("/axis2.xml"_L1)))
             findRepeated(files, place, home);
         else if (place.op.value.startsWith("${spark."_L1) && place.kind == DocumentKind::Properties)

@@ -93,7 +93,8 @@ std::optional<Roles> rolesByOptions(const HomeReading &home, const ProductProfil
             continue;
         QStringList values{home.at(place.op.id).text};
         if (isRunning)
-            values = QStringList{QString()} + home.snapshot->options.filter(place.op.at + u'=');
+            values =
+                QStringList{QString()} + home.snapshot->options.filter(place.op.location + u'=');
         if (values.last().endsWith("true"_L1))
             roles &= ~(*roleNamed(place.op.id.section(u'.', 1)) | Role::Dashboard);
     }

@@ -61,7 +61,7 @@ void takePlace(ImportNotes &notes, const EditTemplate &place)
     if (valueAt(notes.plan, key) && !notes.places.contains(key))
         return takeAgreed(notes, key, notes.observe(place.op.id), id, what);
     const Observations seen = place.what.isEmpty() ? Observations() : notes.observe(place.op.id);
-    notes.list(what, seen, !place.op.why.isEmpty(), place.op.preset.value_or(QString()));
+    notes.list(what, seen, !place.op.reason.isEmpty(), place.op.defaultValue.value_or(QString()));
     if (!place.issue.isEmpty())
         notes.agreeOn(seen, id, what);
 }

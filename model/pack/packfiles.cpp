@@ -36,7 +36,7 @@ HomeValue propertyIn(const PackDocument &document, const QString &key)
 
 HomeValue valueInScript(const PackDocument &document, const EditOp &op)
 {
-    const qsizetype offset = document.source.text().lastIndexOf(op.at);
+    const qsizetype offset = document.source.text().lastIndexOf(op.location);
     if (offset < 0)
         return {};
     const QString text = currentValue(DocumentKind::Shell, document.source, op).value_or(QString());
@@ -87,12 +87,12 @@ HomeValue PackElement::value(const QString &path) const
 HomeValue PackFiles::value(const EditTemplate &place, const Facts &facts)
 {
     const PackDocument &file = document(place.path, place.kind, place.isOptional);
-    const QString at = filledIn(place.op.at, facts);
+    const QString at = filledIn(place.op.location, facts);
     HomeValue value = place.kind == DocumentKind::Xml     ? PackElement{&file}.value(at)
                       : place.kind == DocumentKind::Shell ? valueInScript(file, place.op)
                                                           : propertyIn(file, at);
     if (!value.isThere)
-        value.text = place.op.preset.value_or(QString());
+        value.text = place.op.defaultValue.value_or(QString());
     if (place.isTrimmed)
         value.text = value.text.trimmed();
     return value;

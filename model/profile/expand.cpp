@@ -31,8 +31,8 @@ QString filled(const QStringList &parts, const Facts &facts, const Texts &item, 
 
 EditOp filledOp(EditOp op, const Facts &facts, const Texts &item)
 {
-    op.at = filled(partsOf(op.at), facts, item, false);
-    op.after = filled(partsOf(op.after), facts, item, false);
+    op.location = filled(partsOf(op.location), facts, item, false);
+    op.insertAfter = filled(partsOf(op.insertAfter), facts, item, false);
     op.value = filled(partsOf(op.value), facts, item, op.verb == EditVerb::Ensure);
     return op;
 }

@@ -197,9 +197,9 @@ private:
     {
         EditTemplate place;
         place.op.id = readUniqueId(element);
-        place.op.at = element.attribute(u"at"_s);
+        place.op.location = element.attribute(u"at"_s);
         place.op.secret = m_xml.boolean(element, u"secret"_s);
-        place.op.preset = optionalAttribute(element, u"default"_s);
+        place.op.defaultValue = optionalAttribute(element, u"default"_s);
         place.isTrimmed = m_xml.boolean(element, u"trimmed"_s);
         place.stock = optionalAttribute(element, u"stock"_s);
         place.issue = element.attribute(u"issue"_s);
@@ -254,9 +254,9 @@ private:
         EditTemplate edit = placeOf(element);
         edit.op.verb = verb;
         edit.op.value = hasFragment ? m_xml.cdata(element) : element.attribute(u"value"_s);
-        edit.op.after = element.attribute(u"after"_s);
-        edit.op.once = m_xml.boolean(element, u"once"_s);
-        edit.op.why = element.attribute(u"why"_s);
+        edit.op.insertAfter = element.attribute(u"after"_s);
+        edit.op.keepsExisting = m_xml.boolean(element, u"once"_s);
+        edit.op.reason = element.attribute(u"why"_s);
         edit.path = file.path;
         edit.kind = file.kind;
         edit.isOptional = file.optional;
@@ -306,7 +306,7 @@ private:
     {
         if (edit.kind != DocumentKind::Xml)
             return;
-        for (const QString &path : {edit.op.at, edit.op.after}) {
+        for (const QString &path : {edit.op.location, edit.op.insertAfter}) {
             const Result<XmlPath> parsed = parseXmlPath(path);
             if (!path.isEmpty() && !parsed)
                 m_xml.refuse(element, parsed.error().message);
@@ -316,7 +316,7 @@ private:
     void checkPlaceholders(const QDomElement &element, const EditTemplate &edit)
     {
         const Facts &names = everyFact();
-        const QString texts = edit.op.at + edit.op.value + edit.op.after;
+        const QString texts = edit.op.location + edit.op.value + edit.op.insertAfter;
         for (const QString &name : placeholdersIn(texts)) {
             if (!names.texts.contains(name) &&
                 !names.lists.value(edit.forEach).value(0).contains(name))

@@ -275,7 +275,7 @@ private slots:
                 for (const QString &place : placesOfSecrets(bytes))
                     known.replace(place.toLatin1(), "admin");
                 known.replace("[admin]", "admin").replace("[wso2carbon]", "admin");
-                QCOMPARE(name + secretsIn(known).join(u' '), name);
+                QCOMPARE(name + secretNamesIn(known).join(u' '), name);
             }
         }
     }

@@ -63,7 +63,7 @@ Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, cons
         return checked.edited;
     const QString after = checked.edited ? checked.edited->text().toString() : QString();
     require(false, u"%1\n-- at %2\n-- value %3\n-- before\n%4\n-- after\n%5"_s.arg(
-                       checked.brokenLaw, op.at, op.value, source.text(), after));
+                       checked.brokenLaw, op.location, op.value, source.text(), after));
     return checked.edited;
 }
 

@@ -13,13 +13,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::Uncomment;
     const qsizetype place = fuzz::takeChoice(input, 32);
     op.value = fuzz::takeValue(input);
-    op.at = fuzz::takeName(input);
+    op.location = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Properties);
     if (!source)
         return 0;
     const QList<Property> entries = propertiesOf(*source);
     if (place < entries.size())
-        op.at = entries[place].key;
+        op.location = entries[place].key;
     // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
     std::ignore = fuzz::checkedEdit(DocumentKind::Properties, *source, op);
     return 0;

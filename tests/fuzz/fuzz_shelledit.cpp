@@ -33,13 +33,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     op.verb = fuzz::takeChoice(input, 2) == 0 ? EditVerb::Set : EditVerb::JavaOption;
     const qsizetype place = fuzz::takeChoice(input, 16);
     op.value = fuzz::takeValue(input);
-    op.at = fuzz::takeName(input);
+    op.location = fuzz::takeName(input);
     const auto source = fuzz::takeFile(input, DocumentKind::Shell);
     if (!source)
         return 0;
     const QStringList names = namesIn(*source, op.verb);
     if (place < names.size())
-        op.at = names[place];
+        op.location = names[place];
     const Result<SourceText> edited = fuzz::checkedEdit(DocumentKind::Shell, *source, op);
     static const QRegularExpression quote(u"[\"'`$\\\\]"_s);
     fuzz::require(edited || !edited.error().message.contains("leave open"_L1) ||

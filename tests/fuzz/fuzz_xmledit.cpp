@@ -39,7 +39,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
     const Result<XmlIndex> index = XmlIndex::build(*source);
     fuzz::require(index.has_value(), u"a file that decodes has an index"_s);
     const int id = int(element % index->elements().size());
-    op.at = placeAt(*index, id, which, name).text();
+    op.location = placeAt(*index, id, which, name).text();
     // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
     std::ignore = fuzz::checkedEdit(DocumentKind::Xml, *source, op);
     return 0;

@@ -18,7 +18,7 @@ XmlStep stepTo(const QString &fragment, bool byAttribute)
     const XmlElement &root = parsed->index.element(0);
     XmlStep step{root.name, {}};
     if (byAttribute && !root.attributes.isEmpty() && !root.attributes.first().value.contains(u'"'))
-        step.predicates.append({XmlPredicate::Of::Attribute, root.attributes.first().name,
+        step.predicates.append({XmlPredicate::Subject::Attribute, root.attributes.first().name,
                                 root.attributes.first().value});
     return step;
 }
@@ -46,9 +46,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
         op.value = fragment;
         place.steps.append(stepTo(fragment, byAttribute));
         if (const auto &children = index->element(id).children; sibling < children.size())
-            op.after = test::pathTo(*index, children[sibling]).text();
+            op.insertAfter = test::pathTo(*index, children[sibling]).text();
     }
-    op.at = place.text();
+    op.location = place.text();
     // An edit may be refused. checkedEdit() itself aborts if a result is wrong.
     std::ignore = fuzz::checkedEdit(DocumentKind::Xml, *source, op);
     return 0;

@@ -71,11 +71,11 @@ Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, Edit
     if (!same)
         return tl::unexpected(same.error());
     if (!same->isEmpty())
-        return fail(u"the present value is set again: "_s + op.at);
+        return fail(u"the present value is set again: "_s + op.location);
     op.value = kNewValue;
     const test::CheckedEdit checked = test::checkedEdit(kind, source, op);
     if (!checked.brokenLaw.isEmpty())
-        return fail(checked.brokenLaw + u": "_s + op.at);
+        return fail(checked.brokenLaw + u": "_s + op.location);
     return checked.edited;
 }
 
@@ -99,7 +99,7 @@ EditOp setOp(const QString &at)
 {
     EditOp op;
     op.id = u"law"_s;
-    op.at = at;
+    op.location = at;
     return op;
 }
 

@@ -46,7 +46,7 @@ EditOp setC()
     EditOp op;
     op.verb = EditVerb::Set;
     op.id = u"id"_s;
-    op.at = u"/a/c"_s;
+    op.location = u"/a/c"_s;
     op.value = u"new"_s;
     return op;
 }
@@ -264,7 +264,7 @@ private slots:
         if (document == DocumentKind::Xml)
             bytes = "<a>" + bytes + "<c>old</c></a>";
         else
-            op.at = document == DocumentKind::Shell ? u"-Dkey"_s : u"key"_s;
+            op.location = document == DocumentKind::Shell ? u"-Dkey"_s : u"key"_s;
         if (document == DocumentKind::Shell)
             op.verb = EditVerb::JavaOption;
         // The outcome may be an error; what counts is that there is one.

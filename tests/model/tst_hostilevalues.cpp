@@ -175,7 +175,7 @@ private slots:
                                            std::pair(EditVerb::JavaOption, u"-Dkey"_s)}) {
                 EditOp op;
                 op.verb = verb;
-                op.at = at;
+                op.location = at;
                 op.value = inside;
                 const Result<QList<TextEdit>> edits =
                     source.and_then([&op](const SourceText &text) {

@@ -64,7 +64,7 @@ struct CaseReader {
         EditOp op;
         op.id = u"case"_s;
         op.verb = kVerbs.value(verb);
-        op.at = withCharacters(equals < 0 ? rest : rest.first(equals));
+        op.location = withCharacters(equals < 0 ? rest : rest.first(equals));
         op.value = equals < 0 ? QString() : withCharacters(rest.sliced(equals + 3));
         if (!kVerbs.contains(verb))
             problem = u"unknown verb "_s + verb;
@@ -78,7 +78,7 @@ struct CaseReader {
         else if (name == "op"_L1)
             takeOp(value);
         else if (name == "after"_L1 && !read.ops.isEmpty())
-            read.ops.last().after = value;
+            read.ops.last().insertAfter = value;
         else if (name == "error"_L1)
             read.error = value;
         else if (name == "encoding"_L1)

@@ -50,7 +50,7 @@ QStringList otherProperties(const SourceText &source, const EditOp &op)
 {
     QStringList values;
     for (const Property &entry : propertiesOf(source)) {
-        if (entry.key != op.at)
+        if (entry.key != op.location)
             values += entry.key + u'=' + entry.value;
     }
     return values;
@@ -59,7 +59,7 @@ QStringList otherProperties(const SourceText &source, const EditOp &op)
 /// What an XML file says, comments included, besides the place that the op sets.
 QStringList otherXmlValues(const SourceText &source, const EditOp &op)
 {
-    const Result<XmlPath> path = parseXmlPath(op.at);
+    const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(source);
     if (!path || !index)
         return {};
@@ -120,7 +120,7 @@ bool says(const Element &there, const Element &wanted)
 /// Whether the element that the op is about says what its fragments say.
 bool saysFragments(const SourceText &edited, const EditOp &op)
 {
-    const Result<XmlPath> path = parseXmlPath(op.at);
+    const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(edited);
     const int target = path && index ? index->find(*path).value(0, -1) : -1;
     if (target < 0)
@@ -201,12 +201,12 @@ XmlPath pathTo(const XmlIndex &index, int id)
         for (const XmlAttribute &attribute : element.attributes) {
             if (isUsable(attribute.value) && at != id)
                 step.predicates.append(
-                    {XmlPredicate::Of::Attribute, attribute.name, attribute.value});
+                    {XmlPredicate::Subject::Attribute, attribute.name, attribute.value});
         }
         for (const int child : element.children) {
             const XmlElement &name = index.element(child);
             if (child != id && name.children.isEmpty() && isUsable(name.text))
-                step.predicates.append({XmlPredicate::Of::Child, name.name, name.text});
+                step.predicates.append({XmlPredicate::Subject::Child, name.name, name.text});
         }
         path.steps.prepend(step);
     }
@@ -216,7 +216,7 @@ XmlPath pathTo(const XmlIndex &index, int id)
 XmlPath withoutChildren(XmlPath path)
 {
     path.steps.last().predicates.removeIf(
-        [](const XmlPredicate &each) { return each.of == XmlPredicate::Of::Child; });
+        [](const XmlPredicate &each) { return each.subject == XmlPredicate::Subject::Child; });
     return path;
 }
 
