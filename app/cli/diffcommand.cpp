@@ -106,7 +106,7 @@ void runDiff(CommandContext &context)
                    const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
-                diffs.append(compared->of(node.nodeId, file));
+                diffs.append(compared->diffFor(node.nodeId, file));
             return [&show, node, diffs] { show(node, diffs); };
         };
     };

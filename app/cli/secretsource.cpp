@@ -203,8 +203,8 @@ bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &co
 bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context)
 {
     const QStringList usual = missingSecrets(work.plan, {});
-    return areOptional ? addSecrets(work, {}, context, usual + furtherSecrets(work.plan))
-                       : addSecrets(work, usual, context, furtherSecrets(work.plan));
+    return areOptional ? addSecrets(work, {}, context, usual + optionalSecretNames(work.plan))
+                       : addSecrets(work, usual, context, optionalSecretNames(work.plan));
 }
 
 } // namespace das

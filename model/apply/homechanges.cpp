@@ -84,8 +84,8 @@ Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const
         return file.isEdited || (file.isNew && file.path.endsWith(u".jar"_s));
     });
     const StockView stock(home, *written);
-    plan.turnTo(stock);
-    Result<NodeChanges> changes = plan.of(node);
+    plan.setPack(stock);
+    Result<NodeChanges> changes = plan.changesFor(node);
     if (!changes)
         return changes;
     rebase(*changes, *written);
@@ -93,8 +93,8 @@ Result<NodeChanges> changesOfHome(PackChanges &plan, const NodePlan &node, const
         return changes;
     // Members in another order are the same members: nothing asks for a change of what is there. A
     // plan that cannot go over what an earlier one left needs all changes.
-    plan.turnTo(home);
-    const Result<NodeChanges> asked = plan.of(node);
+    plan.setPack(home);
+    const Result<NodeChanges> asked = plan.changesFor(node);
     if (!asked)
         return changes;
     changes->files.removeIf([&asked](const FileChange &change) {

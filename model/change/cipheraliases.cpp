@@ -22,20 +22,20 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxAliases = 500;
-const QString kUserStore = u"//UserManager/Realm/UserStoreManager/Property"_s;
+const QString kUserStorePropertyXPath = u"//UserManager/Realm/UserStoreManager/Property"_s;
 
-/// A line of cipher-tool.properties: which places of which file an alias stands for.
+/// One entry of cipher-tool.properties, which maps a Secure Vault alias to a place in an XML file.
 struct CipherAlias {
     QString name;
     int line = 0;
-    QString file; ///< below the folder of the analytics server
+    QString file; ///< The path of the XML file, relative to the analytics server's folder.
     QString xpath;
-    QString attribute; ///< that holds the password; empty: the text of the element does
+    QString attribute; ///< The attribute that holds the password, or empty for element text.
 };
 
-/// A file of a node as it will be; nothing if there is none.
-Result<std::optional<QByteArray>> writtenFile(const PackSource &pack, const NodeChanges &changes,
-                                              const QString &path)
+/// Returns the contents of a file after `changes` are applied, or nullopt if it does not exist.
+Result<std::optional<QByteArray>>
+contentsAfterChanges(const PackSource &pack, const NodeChanges &changes, const QString &path)
 {
     const auto changed = std::ranges::find(changes.files, path, &FileChange::path);
     if (changed != changes.files.end())
@@ -45,8 +45,8 @@ Result<std::optional<QByteArray>> writtenFile(const PackSource &pack, const Node
     });
 }
 
-/// The keys of a properties file, of two with one name the last.
-struct Entries {
+/// The entries of a properties file. If a key is duplicated, only its last entry is kept.
+struct PropertiesFile {
     QList<Property> list;
     QSet<QString> keys;
     SourceText source;
@@ -54,19 +54,20 @@ struct Entries {
     int lineOf(const Property &entry) const { return source.lineAt(entry.begin); }
 };
 
-Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, const QString &path)
+Result<PropertiesFile> readPropertiesFile(const PackSource &pack, const NodeChanges &changes,
+                                          const QString &path)
 {
-    const Result<std::optional<QByteArray>> bytes = writtenFile(pack, changes, path);
+    const Result<std::optional<QByteArray>> bytes = contentsAfterChanges(pack, changes, path);
     if (!bytes)
         return tl::unexpected(bytes.error());
     Result<SourceText> source = decodeDocument(DocumentKind::Properties,
                                                bytes->value_or(QByteArray()), pack.describe(path));
     if (!source)
         return tl::unexpected(source.error());
-    Entries entries;
-    QList<Property> all = propertiesOf(*source);
-    std::ranges::reverse(all);
-    for (const Property &entry : std::as_const(all)) {
+    PropertiesFile entries;
+    QList<Property> allProperties = propertiesOf(*source);
+    std::ranges::reverse(allProperties);
+    for (const Property &entry : std::as_const(allProperties)) {
         if (entries.keys.contains(entry.key))
             continue;
         entries.keys.insert(entry.key);
@@ -76,45 +77,47 @@ Result<Entries> entriesOf(const PackSource &pack, const NodeChanges &changes, co
     return entries;
 }
 
-/// "FILE//XPATH,false" or "FILE//XPATH[@ATTRIBUTE],true", read as ciphertool.sh does (facts: vault,
-/// ciphertool.sh).
-Result<CipherAlias> aliasOf(const Property &entry, const Entries &entries)
+/// Parses a value of the form "FILE//XPATH,false" or "FILE//XPATH[@ATTRIBUTE],true" in the same way
+/// as ciphertool.sh (facts: vault, ciphertool.sh). Fails on any other form.
+Result<CipherAlias> parseCipherAlias(const Property &entry, const PropertiesFile &entries)
 {
-    const qsizetype path = entry.value.indexOf("//"_L1);
-    const qsizetype comma = entry.value.indexOf(u',', std::max(path, qsizetype(0)));
-    if (path <= 0 || comma < 0)
+    const qsizetype xpathBegin = entry.value.indexOf("//"_L1);
+    const qsizetype comma = entry.value.indexOf(u',', std::max(xpathBegin, qsizetype(0)));
+    if (xpathBegin <= 0 || comma < 0)
         return fail(Text::tr("%1 must have the form FILE//XPATH,false; correct or remove the line")
                         .arg(entry.key),
                     entries.source.file(), entries.lineOf(entry));
-    QString file = entry.value.first(path);
+    QString file = entry.value.first(xpathBegin);
     if (file.startsWith(u'/'))
         file.remove(0, 1);
-    const QString xpath = entry.value.sliced(path, comma - path);
-    const bool isOfAttribute =
+    const QString xpath = entry.value.sliced(xpathBegin, comma - xpathBegin);
+    const bool targetsAttribute =
         xpath.endsWith(u']') && entry.value.sliced(comma + 1).trimmed() == "true"_L1;
     return CipherAlias{entry.key, entries.lineOf(entry), file, xpath,
-                       isOfAttribute ? xpath.section(u"[@"_s, -1).chopped(1) : QString()};
+                       targetsAttribute ? xpath.section(u"[@"_s, -1).chopped(1) : QString()};
 }
 
-/// The documents that aliases lead into, each parsed once.
-class Documents {
+/// Caches the parsed XML files to which the Secure Vault aliases refer.
+class XmlDocumentCache {
 public:
-    Documents(const PackSource &pack, const NodeChanges &changes, QString folder)
+    XmlDocumentCache(const PackSource &pack, const NodeChanges &changes, QString folder)
         : m_pack(pack),
           m_changes(changes),
           m_folder(std::move(folder))
     {
     }
 
-    /// nullptr if the pack has no such file. What is changed in it stays for later calls.
-    Result<pugi::xml_document *> at(const QString &file)
+    /// Returns the parsed file, or nullptr if it does not exist. Later calls see any modifications
+    /// to the document. Fails if the file cannot be read or decoded.
+    Result<pugi::xml_document *> load(const QString &file)
     {
         const QString path = m_folder.isEmpty() ? file : m_folder + u'/' + file;
-        if (const auto known = m_documents.constFind(path); known != m_documents.cend())
-            return known->get();
+        if (const auto cached = m_documents.constFind(path); cached != m_documents.cend())
+            return cached->get();
         std::shared_ptr<pugi::xml_document> document;
         if (isPathBelow(path)) {
-            const Result<std::optional<QByteArray>> bytes = writtenFile(m_pack, m_changes, path);
+            const Result<std::optional<QByteArray>> bytes =
+                contentsAfterChanges(m_pack, m_changes, path);
             if (!bytes)
                 return tl::unexpected(bytes.error());
             if (bytes->has_value()) {
@@ -131,16 +134,16 @@ public:
         return m_documents.insert(path, document)->get();
     }
 
-    /// The file as it would be with what was changed; empty if the pack has none.
+    /// Returns the file's contents, including modifications, or an empty array if it is missing.
     QByteArray bytes(const QString &path) const
     {
-        const auto known = m_documents.constFind(path);
-        if (known == m_documents.cend() || *known == nullptr)
-            return writtenFile(m_pack, m_changes, path)
+        const auto cached = m_documents.constFind(path);
+        if (cached == m_documents.cend() || *cached == nullptr)
+            return contentsAfterChanges(m_pack, m_changes, path)
                 .value_or(std::nullopt)
                 .value_or(QByteArray());
         std::ostringstream text;
-        (*known)->save(text, "", pugi::format_raw, pugi::encoding_utf8);
+        (*cached)->save(text, "", pugi::format_raw, pugi::encoding_utf8);
         return QByteArray::fromStdString(text.str());
     }
 
@@ -151,16 +154,16 @@ private:
     QHash<QString, std::shared_ptr<pugi::xml_document>> m_documents;
 };
 
-/// Whether the path only leads down. Others could take for ever on a large file, and no product has
-/// one.
-bool isPlain(const QString &xpath)
+/// Returns true if the XPath only descends through child elements. The products use no other kind,
+/// and other kinds are not evaluated because their cost is unbounded.
+bool isSimpleXPath(const QString &xpath)
 {
     return xpath.lastIndexOf("//"_L1) == 0 && !xpath.contains("::"_L1) && !xpath.contains(".."_L1);
 }
 
-/// Names count as they are written, prefix and all, as they do for ciphertool.sh (facts: vault,
-/// ciphertool.sh).
-pugi::xpath_node_set placesOf(const pugi::xml_document &document, const QString &xpath)
+/// Returns the nodes that match `xpath`, or none if it is invalid. Like ciphertool.sh, this
+/// compares names literally, including namespace prefixes (facts: vault, ciphertool.sh).
+pugi::xpath_node_set selectNodes(const pugi::xml_document &document, const QString &xpath)
 {
     try {
         return document.select_nodes(xpath.toUtf8().constData());
@@ -176,91 +179,95 @@ bool hasAlias(const pugi::xml_node &element)
     });
 }
 
-/// Takes the passwords that an alias is to stand for out of their document, as ciphertool.sh does;
-/// each is there once, and none where an alias stands already.
-QStringList takePasswords(const pugi::xpath_node_set &places, const QString &attribute)
+/// Replaces the matched passwords with kInVault, as ciphertool.sh does, and returns the distinct
+/// old values. Passwords that were already moved to the vault are not returned.
+QStringList takePasswords(const pugi::xpath_node_set &matches, const QString &attribute)
 {
     QStringList passwords;
-    for (const pugi::xpath_node &place : places) {
-        const pugi::xml_node element = place.node();
-        pugi::xml_attribute holder = element.attribute(attribute.toUtf8().constData());
-        const QString text =
-            QString::fromUtf8(attribute.isEmpty() ? element.text().get() : holder.value());
+    for (const pugi::xpath_node &match : matches) {
+        const pugi::xml_node element = match.node();
+        pugi::xml_attribute passwordAttribute = element.attribute(attribute.toUtf8().constData());
+        const QString text = QString::fromUtf8(attribute.isEmpty() ? element.text().get()
+                                                                   : passwordAttribute.value());
         if (!passwords.contains(text) && (text != kInVault || !hasAlias(element)))
             passwords.append(text);
         if (attribute.isEmpty())
             element.text().set(kInVault.toUtf8().constData());
         else
-            holder.set_value(kInVault.toUtf8().constData());
+            passwordAttribute.set_value(kInVault.toUtf8().constData());
     }
     return passwords;
 }
 
-/// Fails where ciphertool.sh would stop, or lose a password.
-Result<QStringList> passwordsOf(const CipherAlias &alias, const QString &toolFile,
-                                Documents &documents)
+/// Extracts the password to which `alias` refers, as a list of at most one element. Fails if
+/// ciphertool.sh would abort on the alias or lose a password, or if the XPath is not supported.
+Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString &cipherToolPath,
+                                         XmlDocumentCache &documents)
 {
-    const Result<pugi::xml_document *> document = documents.at(alias.file);
+    const Result<pugi::xml_document *> document = documents.load(alias.file);
     if (!document)
         return tl::unexpected(document.error());
     if (*document == nullptr)
         return fail(Text::tr("%1 refers to %2, which is missing from the product pack; correct or "
                              "remove the line. Otherwise ciphertool.sh fails")
                         .arg(alias.name, alias.file),
-                    toolFile, alias.line);
-    if (!isPlain(alias.xpath))
+                    cipherToolPath, alias.line);
+    if (!isSimpleXPath(alias.xpath))
         return fail(Text::tr("the XPath of %1 is not supported; use a plain path to the element")
                         .arg(alias.name),
-                    toolFile, alias.line);
-    const pugi::xpath_node_set places = placesOf(**document, alias.xpath);
-    if (places.empty())
+                    cipherToolPath, alias.line);
+    const pugi::xpath_node_set matches = selectNodes(**document, alias.xpath);
+    if (matches.empty())
         return fail(Text::tr("the XPath of %1 matches nothing in %2; correct or remove the line. "
                              "Otherwise ciphertool.sh fails")
                         .arg(alias.name, alias.file),
-                    toolFile, alias.line);
-    const QStringList passwords = takePasswords(places, alias.attribute);
+                    cipherToolPath, alias.line);
+    const QStringList passwords = takePasswords(matches, alias.attribute);
     if (passwords.size() > 1)
         return fail(Text::tr("the XPath of %1 matches different passwords in %2; use a separate "
                              "alias and path for each")
                         .arg(alias.name, alias.file),
-                    toolFile, alias.line);
+                    cipherToolPath, alias.line);
     return passwords;
 }
 
-/// Aliases and stored passwords belong together, one each.
-Result<> checkPairs(const Entries &tool, const Entries &text)
+/// Fails unless cipher-tool.properties and cipher-text.properties contain the same aliases.
+Result<> checkAliasesMatch(const PropertiesFile &cipherTool, const PropertiesFile &cipherText)
 {
-    for (const Property &entry : tool.list) {
-        if (!text.keys.contains(entry.key))
+    for (const Property &entry : cipherTool.list) {
+        if (!cipherText.keys.contains(entry.key))
             return fail(Text::tr("%1 is missing from cipher-text.properties; add it, or remove the "
                                  "alias. Otherwise the alias becomes the password")
                             .arg(entry.key),
-                        tool.source.file(), tool.lineOf(entry));
+                        cipherTool.source.file(), cipherTool.lineOf(entry));
     }
-    for (const Property &entry : text.list) {
-        if (!tool.keys.contains(entry.key))
+    for (const Property &entry : cipherText.list) {
+        if (!cipherTool.keys.contains(entry.key))
             return fail(Text::tr("%1 is missing from cipher-tool.properties; add it, or remove the "
                                  "password. Otherwise ciphertool.sh fails")
                             .arg(entry.key),
-                        text.source.file(), text.lineOf(entry));
+                        cipherText.source.file(), cipherText.lineOf(entry));
     }
     return {};
 }
 
-/// The passwords that stand where the aliases lead: ciphertool.sh takes each from
-/// cipher-text.properties, whatever those places hold (facts: vault, ciphertool.sh).
-Result<QList<EditOp>> passwordsToStore(const Entries &tool, const Entries &text,
-                                       Documents &documents)
+/// Returns the edits that copy each aliased password into cipher-text.properties. ciphertool.sh
+/// reads passwords only from that file and ignores the values in the XML files
+/// (facts: vault, ciphertool.sh).
+Result<QList<EditOp>> passwordsToStore(const PropertiesFile &cipherTool,
+                                       const PropertiesFile &cipherText,
+                                       XmlDocumentCache &documents)
 {
     QList<EditOp> ops;
-    for (const Property &entry : tool.list) {
-        const Result<CipherAlias> alias = aliasOf(entry, tool);
+    for (const Property &entry : cipherTool.list) {
+        const Result<CipherAlias> alias = parseCipherAlias(entry, cipherTool);
         if (!alias)
             return tl::unexpected(alias.error());
-        const Result<QStringList> passwords = passwordsOf(*alias, tool.source.file(), documents);
+        const Result<QStringList> passwords =
+            extractAliasPassword(*alias, cipherTool.source.file(), documents);
         if (!passwords)
             return tl::unexpected(passwords.error());
-        if (passwords->isEmpty() || isEncrypted(text.source, alias->name))
+        if (passwords->isEmpty() || isEncrypted(cipherText.source, alias->name))
             continue;
         EditOp &op = ops.emplaceBack();
         op.id = u"vault.text.found"_s;
@@ -273,38 +280,40 @@ Result<QList<EditOp>> passwordsToStore(const Entries &tool, const Entries &text,
     return ops;
 }
 
-/// The aliases that the product knows for the passwords of the user store, where it has some
-/// (facts: vault, aliases).
-Result<QList<EditOp>> userStoreAliases(const ProductProfile &profile, const Entries &tool,
-                                       Documents &documents)
+/// Returns the edits that add an alias to cipher-tool.properties for each password of the user
+/// store that has none yet (facts: vault, aliases).
+Result<QList<EditOp>> userStoreAliases(const ProductProfile &profile,
+                                       const PropertiesFile &cipherTool,
+                                       XmlDocumentCache &documents)
 {
     const QString folder = profile.analyticsFolder();
     const QString file =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1) + u"/user-mgt.xml"_s;
-    const Result<pugi::xml_document *> document = documents.at(file);
+    const Result<pugi::xml_document *> document = documents.load(file);
     if (!document)
         return tl::unexpected(document.error());
     QList<EditOp> ops;
-    for (const pugi::xpath_node &place : *document == nullptr
-                                             ? pugi::xpath_node_set()
-                                             : placesOf(**document, kUserStore + u"[@name]"_s)) {
-        const QString name = QString::fromUtf8(place.node().attribute("name").value());
+    for (const pugi::xpath_node &match :
+         *document == nullptr ? pugi::xpath_node_set()
+                              : selectNodes(**document, kUserStorePropertyXPath + u"[@name]"_s)) {
+        const QString name = QString::fromUtf8(match.node().attribute("name").value());
         const QString alias = u"UserStoreManager.Property."_s + name;
-        if (!isSecretName(name) || tool.keys.contains(alias))
+        if (!isSecretName(name) || cipherTool.keys.contains(alias))
             continue;
         EditOp &op = ops.emplaceBack();
         op.id = u"vault.tool.userStore"_s;
         op.verb = EditVerb::Uncomment;
         op.location = alias;
-        op.value = u"%1%2[@name='%3'],false"_s.arg(file, kUserStore, name);
+        op.value = u"%1%2[@name='%3'],false"_s.arg(file, kUserStorePropertyXPath, name);
         op.reason = u"Where ciphertool.sh finds the alias"_s;
     }
     return ops;
 }
 
-/// Names what ciphertool.sh will leave as plain text: "axis2.xml: secretKey".
-void noteSecretsLeft(const ProductProfile &profile, const PackSource &pack,
-                     const Documents &documents, NodeChanges &changes)
+/// Adds a note that lists the secrets that ciphertool.sh will not encrypt, such as
+/// "axis2.xml: secretKey".
+void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pack,
+                            const XmlDocumentCache &documents, NodeChanges &changes)
 {
     QStringList paths;
     for (const FileChange &file : changes.files)
@@ -313,24 +322,24 @@ void noteSecretsLeft(const ProductProfile &profile, const PackSource &pack,
         for (const QString &name : pack.fileNames(folder))
             paths.append(folder + u'/' + name);
     paths.removeDuplicates();
-    QStringList left;
+    QStringList plainSecrets;
     for (const QString &path : std::as_const(paths)) {
         for (const QString &name : path.endsWith("/cipher-text.properties"_L1)
                                        ? QStringList()
                                        : secretNamesIn(documents.bytes(path)))
-            left.append(path.section(u'/', -1) + u": "_s + name);
+            plainSecrets.append(path.section(u'/', -1) + u": "_s + name);
     }
-    if (!left.isEmpty())
+    if (!plainSecrets.isEmpty())
         changes.notes.append(
             Text::tr("These secrets are not in Secure Vault and stay plain text: %1")
-                .arg(left.join(u", "_s)));
+                .arg(plainSecrets.join(u", "_s)));
 }
 
-/// Edits a file of the node once more.
-Result<> edit(DocumentKind kind, const QString &path, const Entries &entries,
-              const QList<EditOp> &ops, const PackSource &pack, NodeChanges &changes)
+/// Applies additional edits to a properties file and merges the result into `changes`.
+Result<> addPropertyEdits(DocumentKind kind, const QString &path, const PropertiesFile &entries,
+                          const QList<EditOp> &ops, const PackSource &pack, NodeChanges &changes)
 {
-    const Result<EditedBytes> edited = FileEditing(kind, entries.source).with(ops);
+    const Result<EditedBytes> edited = FileEditing(kind, entries.source).apply(ops);
     if (!edited)
         return tl::unexpected(edited.error());
     if (edited->changes.isEmpty())
@@ -340,9 +349,9 @@ Result<> edit(DocumentKind kind, const QString &path, const Entries &entries,
         const Result<std::optional<PackFile>> stock = pack.read(path);
         if (!stock)
             return tl::unexpected(stock.error());
-        const PackFile present = stock->value_or(PackFile());
+        const PackFile original = stock->value_or(PackFile());
         file = changes.files.insert(
-            file, {path, present.bytes, {}, present.mode & 0600, !*stock, false, {}});
+            file, {path, original.bytes, {}, original.mode & 0600, !*stock, false, {}});
     }
     file->after = edited->bytes;
     file->changes.append(edited->changes);
@@ -354,42 +363,51 @@ Result<> edit(DocumentKind kind, const QString &path, const Entries &entries,
 
 void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
 {
-    noteSecretsLeft(profile, pack, Documents(pack, changes, profile.analyticsFolder()), changes);
+    noteUnencryptedSecrets(profile, pack,
+                           XmlDocumentCache(pack, changes, profile.analyticsFolder()), changes);
 }
 
-Result<> storePasswords(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes)
+Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pack,
+                             NodeChanges &changes)
 {
-    const QString security = profile.configuration + u"/security/"_s;
-    const QString toolFile = security + u"cipher-tool.properties"_s;
-    const QString textFile = security + u"cipher-text.properties"_s;
-    Documents documents(pack, changes, profile.analyticsFolder());
-    const auto addAliases = [&](const Entries &tool) {
-        return userStoreAliases(profile, tool, documents).and_then([&](const QList<EditOp> &ops) {
-            return edit(DocumentKind::Properties, toolFile, tool, ops, pack, changes);
-        });
+    const QString securityFolder = profile.configuration + u"/security/"_s;
+    const QString cipherToolPath = securityFolder + u"cipher-tool.properties"_s;
+    const QString cipherTextPath = securityFolder + u"cipher-text.properties"_s;
+    XmlDocumentCache documents(pack, changes, profile.analyticsFolder());
+    const auto addAliases = [&](const PropertiesFile &cipherTool) {
+        return userStoreAliases(profile, cipherTool, documents)
+            .and_then([&](const QList<EditOp> &ops) {
+                return addPropertyEdits(DocumentKind::Properties, cipherToolPath, cipherTool, ops,
+                                        pack, changes);
+            });
     };
-    if (const Result<> added = entriesOf(pack, changes, toolFile).and_then(addAliases); !added)
+    if (const Result<> added =
+            readPropertiesFile(pack, changes, cipherToolPath).and_then(addAliases);
+        !added)
         return added;
-    const Result<Entries> tool = entriesOf(pack, changes, toolFile);
-    if (!tool)
-        return tl::unexpected(tool.error());
-    if (tool->list.size() > kMaxAliases)
+    const Result<PropertiesFile> cipherTool = readPropertiesFile(pack, changes, cipherToolPath);
+    if (!cipherTool)
+        return tl::unexpected(cipherTool.error());
+    if (cipherTool->list.size() > kMaxAliases)
         return fail(
             Text::tr("contains more than %1 aliases, which is not supported").arg(kMaxAliases),
-            tool->source.file());
-    const Result<Entries> text = entriesOf(pack, changes, textFile);
-    if (!text)
-        return tl::unexpected(text.error());
+            cipherTool->source.file());
+    const Result<PropertiesFile> cipherText = readPropertiesFile(pack, changes, cipherTextPath);
+    if (!cipherText)
+        return tl::unexpected(cipherText.error());
     const Result<> stored =
-        passwordsToStore(*tool, *text, documents).and_then([&](const QList<EditOp> &ops) {
-            return edit(DocumentKind::CipherText, textFile, *text, ops, pack, changes);
-        });
+        passwordsToStore(*cipherTool, *cipherText, documents)
+            .and_then([&](const QList<EditOp> &ops) {
+                return addPropertyEdits(DocumentKind::CipherText, cipherTextPath, *cipherText, ops,
+                                        pack, changes);
+            });
     if (!stored)
         return stored;
-    noteSecretsLeft(profile, pack, documents, changes);
-    return entriesOf(pack, changes, textFile).and_then([&tool](const Entries &entries) {
-        return checkPairs(*tool, entries);
-    });
+    noteUnencryptedSecrets(profile, pack, documents, changes);
+    return readPropertiesFile(pack, changes, cipherTextPath)
+        .and_then([&cipherTool](const PropertiesFile &entries) {
+            return checkAliasesMatch(*cipherTool, entries);
+        });
 }
 
 } // namespace das

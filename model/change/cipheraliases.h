@@ -7,15 +7,17 @@
 
 namespace das {
 
-/// Puts the password that stands where an alias of cipher-tool.properties leads, once `changes` are
-/// made to `pack`, into cipher-text.properties. Fails, naming file and line, where ciphertool.sh
-/// would not go through on the node: it takes every alias and stops half way, with nothing undone,
-/// at one whose XPath finds nothing; an alias without a stored password becomes the password itself
-/// (facts: vault, ciphertool.sh).
-Result<> storePasswords(const ProductProfile &profile, const PackSource &pack,
-                        NodeChanges &changes);
+/// Extends `changes` so that cipher-text.properties contains the password of every Secure Vault
+/// alias in cipher-tool.properties, and adds a note about the secrets that remain plain text.
+///
+/// Fails with file and line if ciphertool.sh would go wrong on the node. The tool aborts without
+/// rolling back if an XPath matches nothing, and uses the alias itself as the password if none is
+/// stored (facts: vault, ciphertool.sh).
+Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pack,
+                             NodeChanges &changes);
 
-/// Only the note of that, for a vault that is encrypted already and stays as it is.
+/// Adds a note to `changes` that lists the secrets outside Secure Vault. Use this function instead
+/// of addPasswordsToVault() if the vault is already encrypted.
 void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes);
 
 } // namespace das

@@ -16,7 +16,7 @@
 
 namespace das {
 
-/// The edits of a profile for one path: several parts may edit one file.
+/// All edits for one file, merged from the profile parts that edit that file.
 struct FileEdits {
     QString path;
     DocumentKind kind = DocumentKind::Xml;
@@ -32,27 +32,28 @@ QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
     for (const FileTemplate &file : profile.files) {
         if (!facts.hold(file.when))
             continue;
-        const auto known = std::ranges::find(files, file.path, &FileEdits::path);
-        if (known == files.end())
+        const auto existing = std::ranges::find(files, file.path, &FileEdits::path);
+        if (existing == files.end())
             files.append({file.path, file.kind, file.optional, expand(file, facts)});
         else
-            known->ops.append(expand(file, facts));
+            existing->ops.append(expand(file, facts));
     }
     return files;
 }
 
-/// Whether an edit of the launcher carries one of the flags that the start line would.
-bool carriesStartFlags(const FileEdits &file, const QStringList &flags)
+/// Returns true if an edit of this file writes one of the node's start flags as a Java option.
+bool writesStartFlags(const FileEdits &file, const QStringList &flags)
 {
     return std::ranges::any_of(file.ops, [&flags](const EditOp &op) {
-        return op.verb == EditVerb::JavaOption && flags.contains(op.location.mid(2)); // behind -D
+        // The flags are listed without the "-D" prefix.
+        return op.verb == EditVerb::JavaOption && flags.contains(op.location.mid(2));
     });
 }
 
-/// What the administrator has to know where an optional file is not in the pack.
-QString noteOnMissing(const FileEdits &file, bool startLineDoesIt)
+/// Returns the note for the user about an optional file that is missing from the product pack.
+QString missingFileNote(const FileEdits &file, bool isCoveredByStartCommand)
 {
-    if (startLineDoesIt)
+    if (isCoveredByStartCommand)
         return Text::tr("%1 is missing from the product pack; the start command replaces it")
             .arg(file.path);
     QStringList lines;
@@ -63,14 +64,16 @@ QString noteOnMissing(const FileEdits &file, bool startLineDoesIt)
         .arg(file.path, lines.join(u", "_s));
 }
 
-/// A file that holds a secret is its owner's alone; the server runs as that owner.
-constexpr int kPrivate = 0600;
+/// The permissions of a file that contains a secret. Only its owner, who runs the server, reads it.
+constexpr int kOwnerOnlyMode = 0600;
 
-int modeAfter(const FileEdits &file, int mode)
+int modeAfterEdits(const FileEdits &file, int mode)
 {
-    return std::ranges::any_of(file.ops, &EditOp::secret) ? mode & kPrivate : mode;
+    return std::ranges::any_of(file.ops, &EditOp::secret) ? mode & kOwnerOnlyMode : mode;
 }
 
+/// Returns the jars to copy from this computer to the node, skipping those that the node has
+/// already. Fails if a file cannot be read.
 Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts &facts,
                                       const PackSource &pack)
 {
@@ -81,12 +84,12 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
             const Result<QByteArray> bytes = readRegularFile(item[u"item.path"_s]);
             if (!bytes)
                 return failAt(item[u"item.where"_s], bytes.error());
-            const Result<std::optional<PackFile>> present = pack.read(path);
-            if (!present)
-                return tl::unexpected(present.error());
-            const bool isNew = !present->has_value();
-            const QByteArray before = isNew ? QByteArray() : (*present)->bytes;
-            // Of jars a snapshot has the names only.
+            const Result<std::optional<PackFile>> existing = pack.read(path);
+            if (!existing)
+                return tl::unexpected(existing.error());
+            const bool isNew = !existing->has_value();
+            const QByteArray before = isNew ? QByteArray() : (*existing)->bytes;
+            // A snapshot lists jars by name only, so a listed name counts as the same file.
             if (isNew ? pack.fileNames(copy.to).contains(item[u"item.fileName"_s])
                       : before == *bytes)
                 continue;
@@ -98,26 +101,26 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
     return files;
 }
 
-/// The product replaces ${name} in what it reads, so no file can carry such a password
-/// (facts: files, values).
+/// Fails if a configuration file cannot hold the password: it contains a control character or `${`,
+/// which the product expands as a variable (facts: files, values).
 Result<> checkPassword(const QString &password, const QString &key)
 {
     if (password.contains(u"${"_s))
         return fail(Text::tr("%1 contains ${, which the product replaces; choose another password")
                         .arg(key));
-    const auto isNoText = [](QChar c) {
+    const auto isUnsupportedCharacter = [](QChar c) {
         return c.category() == QChar::Other_Control || c.unicode() >= 0xfffe;
     };
-    if (std::ranges::any_of(password, isNoText) || !password.isValidUtf16())
+    if (std::ranges::any_of(password, isUnsupportedCharacter) || !password.isValidUtf16())
         return fail(Text::tr("%1 contains a line break or another unsupported character; choose "
                              "another password")
                         .arg(key));
     return {};
 }
 
-/// The password of an account stays where the pack signs in with it on that server already, and not
-/// by a URL that changes; else somebody has to give it.
-Result<> checkAccounts(const Facts &facts, const HomeNames &names)
+/// Fails if a database password is required but was not provided. The password in the existing
+/// files is reused only if user and server stay the same and it is not part of a replaced URL.
+Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
 {
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         const QString url = facts.texts.value(purpose + u".url"_s);
@@ -135,33 +138,36 @@ Result<> checkAccounts(const Facts &facts, const HomeNames &names)
     return {};
 }
 
-/// A home may use one datasource for two purposes.
+/// Fails if two purposes share one datasource but the plan gives them different URLs, users or
+/// passwords.
 Result<> checkSharedSources(const Facts &facts, const HomeNames &names)
 {
-    QMap<QString, QString> purposes; // by datasource
+    QMap<QString, QString> purposeBySource;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         if (!facts.hold(purpose + u".isPlanned"_s))
             continue;
-        const QString other = purposes.value(source.name, purpose);
-        purposes.insert(source.name, purpose);
-        QStringList parts{u".url"_s, u".user"_s};
-        if (facts.hold(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, other)))
-            parts.append(u".plainPassword"_s);
-        for (const QString &part : std::as_const(parts)) {
-            if (facts.texts.value(purpose + part) != facts.texts.value(other + part))
+        const QString otherPurpose = purposeBySource.value(source.name, purpose);
+        purposeBySource.insert(source.name, purpose);
+        QStringList factSuffixes{u".url"_s, u".user"_s};
+        if (facts.hold(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, otherPurpose)))
+            factSuffixes.append(u".plainPassword"_s);
+        for (const QString &suffix : std::as_const(factSuffixes)) {
+            if (facts.texts.value(purpose + suffix) != facts.texts.value(otherPurpose + suffix))
                 return failAt(
                     u"databases/%1/name"_s.arg(purpose),
                     {Text::tr(
                          "%1 and %2 share the datasource %3; give both the same database and user")
-                         .arg(u"databases/"_s + other, u"databases/"_s + purpose, source.name)});
+                         .arg(u"databases/"_s + otherPurpose, u"databases/"_s + purpose,
+                              source.name)});
         }
     }
     return {};
 }
 
-/// The password that these changes need, where the files' own would not do and nobody gave it.
-QString lackingPassword(const Facts &facts, const HomeNames &names, const Secrets &secrets,
-                        const NodeChanges &changes)
+/// Returns the name of a password that the changes need but the user did not provide, or an empty
+/// string if nothing is missing.
+QString missingPasswordName(const Facts &facts, const HomeNames &names, const Secrets &secrets,
+                            const NodeChanges &changes)
 {
     for (const QString &purpose : names.sources.keys()) {
         if (!secrets.contains(kDatabasePasswordName) &&
@@ -169,26 +175,29 @@ QString lackingPassword(const Facts &facts, const HomeNames &names, const Secret
             facts.texts.value(purpose + u".plainPassword"_s).isEmpty())
             return kDatabasePasswordName;
     }
-    const auto changesSync = [](const FileChange &file) {
+    const auto changesDeploymentSync = [](const FileChange &file) {
         return std::ranges::any_of(file.changes, [](const Change &change) {
             return change.editId.startsWith("sync."_L1);
         });
     };
     return facts.hold(u"sync.isSvn !svn.hasPassword"_s) &&
-                   std::ranges::any_of(changes.files, changesSync)
+                   std::ranges::any_of(changes.files, changesDeploymentSync)
                ? QString(kSvnPasswordName)
                : QString();
 }
 
-/// The node fills in the secrets of each file from that file alone.
-void checkSecretsStay(NodeChanges &changes)
+/// Refuses the deployment if a changed file needs a password placeholder that its snapshot lacks,
+/// because the node fills in placeholders only from the old version of the same file. Also removes
+/// the changed files from NodeChanges::unchanged.
+void checkSecretPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
-        changes.unchanged->removeIf([&file](const FileChange &of) { return of.path == file.path; });
+        changes.unchanged->removeIf(
+            [&file](const FileChange &candidate) { return candidate.path == file.path; });
         if (!placesOfSecrets(file.before).contains(placesOfSecrets(file.after)))
-            changes.objection = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
-                                         "`das-setup apply` on the node")
-                                    .arg(changes.nodeId, file.path);
+            changes.refusalReason = Text::tr("%1: %2 needs passwords that its snapshot lacks; run "
+                                             "`das-setup apply` on the node")
+                                        .arg(changes.nodeId, file.path);
     }
 }
 
@@ -202,29 +211,30 @@ PackChanges::PackChanges(const ProductProfile &profile, const ClusterPlan &plan,
 {
 }
 
-void PackChanges::turnTo(const PackSource &pack)
+void PackChanges::setPack(const PackSource &pack)
 {
     if (m_pack.turnTo(pack))
         return;
     m_facts.reset();
     m_names.reset();
     m_files.clear();
-    m_copies.reset();
+    m_copiedJars.reset();
 }
 
-Result<NodeChanges> PackChanges::of(const NodePlan &node)
+Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
         if (const Result<> valid = checkPassword(password, name); !valid)
             return failAt(passwordKey(name), valid.error());
     }
-    const bool isKept = m_plan.cluster.membership == Membership::Keep;
-    if ((isKept || !node.like.isEmpty()) && PackFiles(m_pack, m_profile).edited().isEmpty() &&
+    const bool keepsMembership = m_plan.cluster.membership == Membership::Keep;
+    if ((keepsMembership || !node.like.isEmpty()) &&
+        PackFiles(m_pack, m_profile).edited().isEmpty() &&
         (!node.like.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
-    return edited(node).map([&](NodeChanges changes) {
-        if (isKept && !m_names->findsMembers)
-            changes.objection =
+    return applyEdits(node).map([&](NodeChanges changes) {
+        if (keepsMembership && !m_names->findsMembers)
+            changes.refusalReason =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
                     "the original file lacks. Choose the node whose settings it takes (\"like\")")
@@ -233,7 +243,7 @@ Result<NodeChanges> PackChanges::of(const NodePlan &node)
     });
 }
 
-Result<NodeChanges> PackChanges::edited(const NodePlan &node)
+Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
 {
     if (!m_names) {
         PackFiles files(m_pack, m_profile);
@@ -244,11 +254,11 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
     }
     const Facts facts = m_facts->of(node);
-    if (const Result<> known = checkAccounts(facts, *m_names).and_then([&] {
+    if (const Result<> checked = checkDatabasePasswords(facts, *m_names).and_then([&] {
             return checkSharedSources(facts, *m_names);
         });
-        !known)
-        return tl::unexpected(known.error());
+        !checked)
+        return tl::unexpected(checked.error());
     const QStringList flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
@@ -258,78 +268,84 @@ Result<NodeChanges> PackChanges::edited(const NodePlan &node)
         if (const Result<> changed = changeFile(file, flags, changes); !changed)
             return tl::unexpected(changed.error());
     }
-    changes.notes += leftBehind(m_profile, m_pack, facts, *m_names, changes);
-    if (!m_copies) {
+    changes.notes += staleSettingNotes(m_profile, m_pack, facts, *m_names, changes);
+    if (!m_copiedJars) {
         Result<QList<FileChange>> copies = copiedFiles(m_profile, facts, m_pack);
         if (!copies)
             return tl::unexpected(copies.error());
-        m_copies = std::move(*copies);
+        m_copiedJars = std::move(*copies);
     }
-    changes.files.append(*m_copies);
+    changes.files.append(*m_copiedJars);
     if (m_plan.cluster.secureVault && m_names->isVaultEncrypted) {
         notePlainSecrets(m_profile, m_pack, changes);
     } else if (m_plan.cluster.secureVault) {
-        if (const Result<> stored = storePasswords(m_profile, m_pack, changes); !stored)
+        if (const Result<> stored = addPasswordsToVault(m_profile, m_pack, changes); !stored)
             return tl::unexpected(stored.error());
     }
-    if (const QString name = lackingPassword(facts, *m_names, m_secrets, changes); !name.isEmpty())
-        changes.objection = Text::tr("%1 is missing; use --secrets FILE").arg(name);
+    if (const QString name = missingPasswordName(facts, *m_names, m_secrets, changes);
+        !name.isEmpty())
+        changes.refusalReason = Text::tr("%1 is missing; use --secrets FILE").arg(name);
     if (changes.unchanged)
-        checkSecretsStay(changes);
+        checkSecretPlaceholders(changes);
     return changes;
 }
 
-/// Edits one file and adds it to `node` if that changes it.
-Result<> PackChanges::changeFile(const FileEdits &file, const QStringList &flags, NodeChanges &node)
+/// Applies the edits to one file and records the result and any notes in `nodeChanges`.
+Result<> PackChanges::changeFile(const FileEdits &file, const QStringList &flags,
+                                 NodeChanges &nodeChanges)
 {
-    const Result<KnownFile *> found = known(file);
+    const Result<CachedFile *> found = loadFile(file);
     if (!found)
         return tl::unexpected(found.error());
-    const bool hasStartFlags = carriesStartFlags(file, flags);
-    KnownFile &present = **found;
-    if (!present.edited) {
-        node.notes.append(noteOnMissing(file, hasStartFlags));
+    const bool hasStartFlags = writesStartFlags(file, flags);
+    CachedFile &cached = **found;
+    if (!cached.editor) {
+        nodeChanges.notes.append(missingFileNote(file, hasStartFlags));
         return {};
     }
-    node.flagsInLauncher = node.flagsInLauncher || hasStartFlags;
-    const Result<EditedBytes> made = present.edited->with(file.ops);
-    if (!made) {
-        Error error = made.error();
-        error.file = m_pack.describe(file.path); // not that of the pack that it was read from first
+    nodeChanges.flagsInLauncher = nodeChanges.flagsInLauncher || hasStartFlags;
+    const Result<EditedBytes> editResult = cached.editor->apply(file.ops);
+    if (!editResult) {
+        Error error = editResult.error();
+        // The cached file may have been read from another, identical pack.
+        error.file = m_pack.describe(file.path);
         return tl::unexpected(error);
     }
-    if (made->bytes != present.stock.bytes)
-        node.files.append({file.path, present.stock.bytes, made->bytes,
-                           modeAfter(file, present.stock.mode), false, false, made->changes});
-    else if (node.unchanged)
-        node.unchanged->append({file.path, made->bytes, made->bytes, 0644, false, false, {}});
-    if (made->keptCipherTexts > 0)
-        node.notes.append(Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
-                                   "change one, run ciphertool.sh -Dchange")
-                              .arg(file.path)
-                              .arg(made->keptCipherTexts));
+    if (editResult->bytes != cached.stock.bytes)
+        nodeChanges.files.append({file.path, cached.stock.bytes, editResult->bytes,
+                                  modeAfterEdits(file, cached.stock.mode), false, false,
+                                  editResult->changes});
+    else if (nodeChanges.unchanged)
+        nodeChanges.unchanged->append(
+            {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
+    if (editResult->keptCipherTexts > 0)
+        nodeChanges.notes.append(
+            Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
+                     "change one, run ciphertool.sh -Dchange")
+                .arg(file.path)
+                .arg(editResult->keptCipherTexts));
     return {};
 }
 
-Result<PackChanges::KnownFile *> PackChanges::known(const FileEdits &file)
+Result<PackChanges::CachedFile *> PackChanges::loadFile(const FileEdits &file)
 {
     if (const auto found = m_files.find(file.path); found != m_files.end())
         return &*found;
-    const Result<std::optional<PackFile>> read = m_pack.read(file.path);
-    if (!read)
-        return tl::unexpected(read.error());
+    const Result<std::optional<PackFile>> packFile = m_pack.read(file.path);
+    if (!packFile)
+        return tl::unexpected(packFile.error());
     const QString name = m_pack.describe(file.path);
-    if (!read->has_value()) {
+    if (!packFile->has_value()) {
         if (!file.optional)
             return fail(Text::tr("is missing; copy it from the original product pack"), name);
         return &*m_files.insert(file.path, {});
     }
-    PackFile stock = **read;
+    PackFile stock = **packFile;
     const Result<SourceText> source = decodeDocument(file.kind, stock.bytes, name);
     if (!source)
         return tl::unexpected(source.error());
     if (!secretNamesIn(stock.bytes).isEmpty())
-        stock.mode &= kPrivate;
+        stock.mode &= kOwnerOnlyMode;
     return &*m_files.insert(file.path, {stock, FileEditing(file.kind, *source)});
 }
 
@@ -338,24 +354,24 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const PackSource &pack)
 {
     PackChanges changes(profile, plan, secrets);
-    changes.turnTo(pack);
-    return changes.of(node);
+    changes.setPack(pack);
+    return changes.changesFor(node);
 }
 
 QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QList<NodeChanges> all;
+    QList<NodeChanges> changesPerNode;
     for (const NodePlan &node : plan.nodes) {
         const QStringList flags = startFlags(profile, node.roles);
-        NodeChanges &changes = all.emplaceBack();
+        NodeChanges &changes = changesPerNode.emplaceBack();
         changes.nodeId = node.id;
         if (flags.isEmpty())
             continue;
         const QList<FileEdits> files = editsByPath(profile, factsFor(profile, plan, node));
         changes.flagsInLauncher = std::ranges::any_of(
-            files, [&flags](const FileEdits &file) { return carriesStartFlags(file, flags); });
+            files, [&flags](const FileEdits &file) { return writesStartFlags(file, flags); });
     }
-    return all;
+    return changesPerNode;
 }
 
 QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
@@ -368,7 +384,7 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
     return missing;
 }
 
-QStringList furtherSecrets(const ClusterPlan &plan)
+QStringList optionalSecretNames(const ClusterPlan &plan)
 {
     return databasePasswordNames(plan).sliced(1) + accountPasswordNames(plan);
 }

@@ -1,5 +1,10 @@
 #pragma once
 
+/// \file
+/// Computes the files that turn a product pack or an existing installation into a node of the plan.
+///
+/// Nothing is written here. model/apply, model/export and model/rollout deploy the resulting
+/// NodeChanges, and the `diff` command and the review page display them.
 #include "change/fileediting.h"
 #include "change/nodechanges.h"
 #include "pack/packreads.h"
@@ -15,56 +20,59 @@ namespace das {
 
 struct FileEdits;
 
-/// What the nodes of a plan make of their packs. Work that a node shares with the one before it is
-/// done once, so ask one object for all of them, on one thread. It refers to what it is given.
+/// Computes the file changes for the nodes of a plan, and caches the work that nodes have in
+/// common. Use one instance for all nodes, from one thread. The constructor's arguments must
+/// outlive the instance.
 class PackChanges {
 public:
     PackChanges(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets);
     Q_DISABLE_COPY_MOVE(PackChanges)
 
-    /// The pack of the nodes that are asked for from now on.
-    void turnTo(const PackSource &pack);
+    /// Sets the files on which the following changesFor() calls are based. `pack` must outlive
+    /// those calls.
+    void setPack(const PackSource &pack);
 
-    /// Applies the profile's edits for `node`. Only files that change are in the result. Errors
-    /// name the file, the place and the reason; a password that the file cannot carry is one.
-    Result<NodeChanges> of(const NodePlan &node);
+    /// Applies the profile's edits for `node` and returns the files that change.
+    ///
+    /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
+    /// password is missing or unsupported, or if the Secure Vault configuration is inconsistent.
+    Result<NodeChanges> changesFor(const NodePlan &node);
 
 private:
-    /// A file that several nodes read; without `edited` the pack has none.
-    struct KnownFile {
+    /// A cached original file and its editor. `editor` is empty if an optional file is missing.
+    struct CachedFile {
         PackFile stock;
-        std::optional<FileEditing> edited;
+        std::optional<FileEditing> editor;
     };
 
-    Result<NodeChanges> edited(const NodePlan &node);
-    Result<> changeFile(const FileEdits &file, const QStringList &flags, NodeChanges &node);
-    Result<KnownFile *> known(const FileEdits &file);
+    Result<NodeChanges> applyEdits(const NodePlan &node);
+    Result<> changeFile(const FileEdits &file, const QStringList &flags, NodeChanges &nodeChanges);
+    Result<CachedFile *> loadFile(const FileEdits &file);
 
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     PackReads m_pack;
-    std::optional<HomeNames> m_names; ///< of the pack
+    std::optional<HomeNames> m_names; ///< The names that the current pack uses for its datasources.
     std::optional<FactsOfNodes> m_facts;
-    QMap<QString, KnownFile> m_files;
-    std::optional<QList<FileChange>> m_copies; ///< jars, which are the same for each node
+    QMap<QString, CachedFile> m_files;             ///< The cached files, keyed by relative path.
+    std::optional<QList<FileChange>> m_copiedJars; ///< The jars to copy, which all nodes share.
 };
 
-/// The changes of a single node.
+/// Returns the changes for a single node. Fails in the same cases as PackChanges::changesFor().
 Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterPlan &plan,
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack);
 
-/// What the plan alone tells of the changes of each node: whether the launcher carries the start
-/// flags, in a pack that has one. No pack is read.
+/// Returns one NodeChanges per node in which only `nodeId` and `flagsInLauncher` are set. This
+/// reads no product pack and assumes that the start script exists.
 QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// The passwords that bundles of this plan need in any case and that `secrets` lacks, by their
-/// names (plan/secrets.h). Further ones are needed where a pack does not hold them:
-/// PackChanges::of() says so.
+/// Returns the names (see plan/secrets.h) of the mandatory passwords that `secrets` lacks.
+/// PackChanges::changesFor() may require more, depending on what the node's files contain.
 QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets);
 
-/// Those of further accounts, which the homes may hold already.
-QStringList furtherSecrets(const ClusterPlan &plan);
+/// Returns the names of the passwords that are optional because a node may already have them.
+QStringList optionalSecretNames(const ClusterPlan &plan);
 
 } // namespace das

@@ -11,39 +11,41 @@ namespace das {
 
 namespace {
 
-QString summary(const QString &text)
+QString maskedAndTrimmed(const QString &text)
 {
     return withPasswordsMasked(text).trimmed();
 }
 
-/// The value that an edit gives, as a preview may show it.
-QString valueAfter(const EditOp &op, const QList<TextEdit> &edits)
+/// Returns the new value of an edit for the preview, with passwords masked.
+QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
 {
     if (op.verb == EditVerb::SetChildren)
-        return summary(op.items.join(QString()));
+        return maskedAndTrimmed(op.items.join(QString()));
     if (op.verb != EditVerb::Ensure)
         return op.secret ? kMaskedPassword : withPasswordsMasked(op.value);
     QStringList parts;
     for (const TextEdit &edit : edits) {
-        // A single leaf of a block has no element name around it that would tell a password.
+        // A bare value has no surrounding element name by which it could be recognized as a
+        // password.
         const bool isBlock = edit.replacement.trimmed().startsWith(u'<');
-        parts.append(op.secret && !isBlock ? kMaskedPassword : summary(edit.replacement));
+        parts.append(op.secret && !isBlock ? kMaskedPassword : maskedAndTrimmed(edit.replacement));
     }
     return parts.join(u'\n');
 }
 
-/// Where the new text itself begins: an inserted block starts with the line break before it.
-qsizetype placeOf(const TextEdit &edit)
+/// Returns the offset of the replacement's first non-space character. This skips the line break
+/// with which an inserted block begins.
+qsizetype visibleTextOffset(const TextEdit &edit)
 {
     const auto isSpace = [](QChar c) { return c.isSpace(); };
     const auto *const first = std::ranges::find_if_not(edit.replacement, isSpace);
-    const qsizetype blanks =
+    const qsizetype leadingSpaceCount =
         first == edit.replacement.cend() ? 0 : first - edit.replacement.cbegin();
-    return edit.span.begin + blanks;
+    return edit.span.begin + leadingSpaceCount;
 }
 
-/// Where `offset` is once the edits are made.
-qsizetype moved(qsizetype offset, const QList<TextEdit> &edits)
+/// Maps an offset in the old text to the corresponding offset after `edits` have been applied.
+qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
 {
     qsizetype result = offset;
     for (const TextEdit &edit : edits) {
@@ -57,36 +59,36 @@ qsizetype moved(qsizetype offset, const QList<TextEdit> &edits)
 
 FileEditing::FileEditing(DocumentKind kind, const SourceText &stock)
     : m_kind(kind),
-      m_steps{{stock, {}, 0}}
+      m_states{{stock, {}, 0}}
 {
 }
 
-Result<EditedBytes> FileEditing::with(const QList<EditOp> &ops)
+Result<EditedBytes> FileEditing::apply(const QList<EditOp> &ops)
 {
-    const qsizetype same = std::ranges::mismatch(ops, m_ops).in1 - ops.begin();
-    if (m_result && same == ops.size() && same == m_ops.size())
+    const qsizetype reusedOpCount = std::ranges::mismatch(ops, m_ops).in1 - ops.begin();
+    if (m_result && reusedOpCount == ops.size() && reusedOpCount == m_ops.size())
         return *m_result;
     m_result.reset();
-    m_ops = ops.first(same);
-    m_steps.erase(m_steps.begin() + same + 1, m_steps.end());
-    for (const EditOp &op : ops.sliced(same)) {
-        Result<Step> step = after(m_steps.back(), op);
-        if (!step)
-            return tl::unexpected(step.error());
+    m_ops = ops.first(reusedOpCount);
+    m_states.erase(m_states.begin() + reusedOpCount + 1, m_states.end());
+    for (const EditOp &op : ops.sliced(reusedOpCount)) {
+        Result<EditState> state = applyOp(m_states.back(), op);
+        if (!state)
+            return tl::unexpected(state.error());
         m_ops.append(op);
-        m_steps.push_back(std::move(*step));
+        m_states.push_back(std::move(*state));
     }
-    const Step &last = m_steps.back();
+    const EditState &last = m_states.back();
     QList<PlacedChange> changes = last.changes;
     std::ranges::stable_sort(changes, {}, &PlacedChange::offset);
     EditedBytes result{last.source.bytes(), {}, last.keptCipherTexts};
     const QStringView text = last.source.text();
     int line = 1;
-    qsizetype counted = 0;
+    qsizetype countedUpTo = 0;
     for (PlacedChange &placed : changes) {
-        const qsizetype offset = std::clamp(placed.offset, counted, text.size());
-        line += static_cast<int>(text.sliced(counted, offset - counted).count(u'\n'));
-        counted = offset;
+        const qsizetype offset = std::clamp(placed.offset, countedUpTo, text.size());
+        line += static_cast<int>(text.sliced(countedUpTo, offset - countedUpTo).count(u'\n'));
+        countedUpTo = offset;
         placed.change.line = line;
         result.changes.append(placed.change);
     }
@@ -94,42 +96,43 @@ Result<EditedBytes> FileEditing::with(const QList<EditOp> &ops)
     return result;
 }
 
-Result<FileEditing::Step> FileEditing::after(Step step, const EditOp &op) const
+Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditOp &op) const
 {
-    if (const Result<> shown = checkNoAlias(step.source, op); !shown)
-        return tl::unexpected(shown.error());
-    const Result<QList<TextEdit>> edits = planEdit(m_kind, step.source, op);
+    if (const Result<> aliasCheck = checkNoAlias(state.source, op); !aliasCheck)
+        return tl::unexpected(aliasCheck.error());
+    const Result<QList<TextEdit>> edits = planEdit(m_kind, state.source, op);
     if (!edits)
         return tl::unexpected(edits.error());
     if (edits->isEmpty()) {
-        const bool isKept =
-            m_kind == DocumentKind::CipherText && isEncrypted(step.source, op.location);
-        step.keptCipherTexts += isKept ? 1 : 0;
-        return step;
+        const bool staysEncrypted =
+            m_kind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
+        state.keptCipherTexts += staysEncrypted ? 1 : 0;
+        return state;
     }
-    Change change{op.id, 0, {}, valueAfter(op, *edits), profileText(op.reason), op.secret};
-    if (const Result<QString> before = currentValue(m_kind, step.source, op);
+    Change change{op.id, 0, {}, displayedNewValue(op, *edits), profileText(op.reason), op.secret};
+    if (const Result<QString> before = currentValue(m_kind, state.source, op);
         before && !before->isEmpty())
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*before);
-    Result<SourceText> edited = step.source.withEdits(*edits);
+    Result<SourceText> edited = state.source.withEdits(*edits);
     if (!edited)
         return tl::unexpected(edited.error());
-    step.source = std::move(*edited);
-    for (PlacedChange &placed : step.changes)
-        placed.offset = moved(placed.offset, *edits);
-    step.changes.append({change, placeOf(edits->first())});
-    return step;
+    state.source = std::move(*edited);
+    for (PlacedChange &placed : state.changes)
+        placed.offset = offsetAfterEdits(placed.offset, *edits);
+    state.changes.append({change, visibleTextOffset(edits->first())});
+    return state;
 }
 
-/// The server takes the password from Secure Vault where an alias stands (facts: vault, spark).
+/// Fails if `op` writes a plain password to an element that has a Secure Vault alias. The server
+/// would ignore it and use the password in the vault (facts: vault, spark).
 Result<> FileEditing::checkNoAlias(const SourceText &source, const EditOp &op) const
 {
     if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
         op.value == kInVault)
         return {};
-    EditOp alias = op;
-    alias.location += u"/@svns:secretAlias"_s;
-    const Result<QString> name = currentValue(m_kind, source, alias);
+    EditOp aliasLookup = op;
+    aliasLookup.location += u"/@svns:secretAlias"_s;
+    const Result<QString> name = currentValue(m_kind, source, aliasLookup);
     if (!name || name->isEmpty())
         return {};
     return fail(Text::tr("%1 is in Secure Vault as %2. Turn Secure Vault on, run `das-setup "

@@ -8,41 +8,44 @@
 
 namespace das {
 
-/// What edits make of a file.
+/// The result of applying a list of edits to a file.
 struct EditedBytes {
     QByteArray bytes;
-    QList<Change> changes;   ///< by their lines
-    int keptCipherTexts = 0; ///< passwords that stand encrypted and were left so
+    QList<Change> changes;   ///< The edited values, sorted by line number.
+    int keptCipherTexts = 0; ///< The number of encrypted passwords that were left unchanged.
 };
 
-/// A file of a pack that is edited for one node after the other.
+/// Edits one original file repeatedly, once per node, and reuses the work that the nodes share.
 class FileEditing {
 public:
     FileEditing(DocumentKind kind, const SourceText &stock);
 
-    /// The stock file with `ops` made. Those that were asked for the last time too, from the first
-    /// one on, are not made again; where all are the same, so are the bytes that are shared.
-    Result<EditedBytes> with(const QList<EditOp> &ops);
+    /// Returns the original file with `ops` applied in order.
+    ///
+    /// Leading operations that equal those of the previous call are not repeated. Fails if an edit
+    /// cannot be applied, or would write a password where a Secure Vault alias is in effect.
+    Result<EditedBytes> apply(const QList<EditOp> &ops);
 
 private:
-    /// A Change whose place still moves while later edits are made.
+    /// A Change with its text offset, which is adjusted as later edits shift the text.
     struct PlacedChange {
         Change change;
         qsizetype offset = 0;
     };
 
-    struct Step {
+    /// The state of the file after some of the operations have been applied.
+    struct EditState {
         SourceText source;
         QList<PlacedChange> changes;
         int keptCipherTexts = 0;
     };
 
-    Result<Step> after(Step step, const EditOp &op) const;
+    Result<EditState> applyOp(EditState state, const EditOp &op) const;
     Result<> checkNoAlias(const SourceText &source, const EditOp &op) const;
 
     DocumentKind m_kind;
-    QList<EditOp> m_ops;       ///< of the last call
-    std::vector<Step> m_steps; ///< one more than ops: before the first, and after each
+    QList<EditOp> m_ops;             ///< The operations that the last call of apply() completed.
+    std::vector<EditState> m_states; ///< The original state, then the state after each of m_ops.
     std::optional<EditedBytes> m_result;
 };
 

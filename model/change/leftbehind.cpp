@@ -11,7 +11,7 @@ namespace das {
 
 namespace {
 
-/// The datasources whose server or password the plan changes.
+/// Returns the datasources whose database server or password is changed by the plan.
 QList<SourceName> changedSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
 {
     QList<SourceName> changed;
@@ -23,31 +23,31 @@ QList<SourceName> changedSources(const Facts &facts, const HomeNames &names, boo
     return changed;
 }
 
-/// Those of the plan in other files, where it says something else of them, and others with an
-/// account whose server or password changes.
-QList<SourceName> sourcesLeft(const Facts &facts, const HomeNames &names, bool isNewPassword)
+/// Returns the datasources that may need a manual update: those that the plan changes but that are
+/// defined in a non-standard file, and custom ones that share a user and server with a changed one.
+QList<SourceName> staleSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
 {
-    QMap<QString, SourceName> left;
+    QMap<QString, SourceName> stale;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         if (!source.file.isEmpty() &&
             (isNewPassword || source.url != facts.texts.value(purpose + u".url"_s) ||
              source.user != facts.texts.value(purpose + u".user"_s)))
-            left.insert(source.name, source);
+            stale.insert(source.name, source);
     }
     for (const SourceName &source : changedSources(facts, names, isNewPassword)) {
-        for (const SourceName &own : names.ownSources) {
-            if (own.user == source.user && isSameServer(own.url, source.url))
-                left.insert(own.name, own);
+        for (const SourceName &customSource : names.ownSources) {
+            if (customSource.user == source.user && isSameServer(customSource.url, source.url))
+                stale.insert(customSource.name, customSource);
         }
     }
-    return left.values();
+    return stale.values();
 }
 
-/// Those of `paths` that have `address` once the changes are made.
-QStringList filesWith(const QString &address, QStringList paths, const PackSource &pack,
-                      const NodeChanges &changes)
+/// Returns the subset of `paths` whose files still contain `address` after `changes` are applied.
+QStringList filesContaining(const QString &address, QStringList paths, const PackSource &pack,
+                            const NodeChanges &changes)
 {
-    const QRegularExpression word(addressPattern(address));
+    const QRegularExpression addressRegex(addressPattern(address));
     paths.removeDuplicates();
     paths.removeIf([&](const QString &path) {
         const auto changed = std::ranges::find(changes.files, path, &FileChange::path);
@@ -55,26 +55,27 @@ QStringList filesWith(const QString &address, QStringList paths, const PackSourc
             changed != changes.files.end()
                 ? changed->after
                 : pack.read(path).value_or(std::nullopt).value_or(PackFile()).bytes;
-        return !QString::fromLatin1(bytes).contains(word);
+        return !QString::fromLatin1(bytes).contains(addressRegex);
     });
     return paths;
 }
 
-/// A user store may have an address and a password of its own in place of a datasource.
-QStringList userStoresOn(const QList<SourceName> &sources, const ProductProfile &profile,
-                         const PackSource &pack, const NodeChanges &changes)
+/// Returns the user store files that name the database host of one of `sources`. A user store can
+/// have its own JDBC URL and password instead of a datasource.
+QStringList userStoresUsingHostsOf(const QList<SourceName> &sources, const ProductProfile &profile,
+                                   const PackSource &pack, const NodeChanges &changes)
 {
     if (sources.isEmpty())
         return {};
     QStringList stores{profile.configuration + u"/user-mgt.xml"_s};
     for (const QString &name : pack.fileNames(userStoreFolder(profile)))
         stores.append(userStoreFolder(profile) + u'/' + name);
-    QStringList found;
+    QStringList matchingFiles;
     for (const SourceName &source : sources)
-        found += filesWith(u"//"_s + readJdbcUrl(source.url)->host.section(u',', 0, 0), stores,
-                           pack, changes);
-    found.removeDuplicates();
-    return found;
+        matchingFiles += filesContaining(
+            u"//"_s + readJdbcUrl(source.url)->host.section(u',', 0, 0), stores, pack, changes);
+    matchingFiles.removeDuplicates();
+    return matchingFiles;
 }
 
 } // namespace
@@ -87,22 +88,23 @@ bool isSameServer(const QString &url, const QString &other)
                          : withoutUrlPassword(url) == withoutUrlPassword(other);
 }
 
-QStringList leftBehind(const ProductProfile &profile, const PackSource &pack, const Facts &facts,
-                       const HomeNames &names, const NodeChanges &changes)
+QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
+                              const Facts &facts, const HomeNames &names,
+                              const NodeChanges &changes)
 {
     const bool isNewPassword = std::ranges::any_of(changes.files, [](const FileChange &file) {
         return file.path.endsWith("-datasources.xml"_L1) &&
                std::ranges::any_of(file.changes, &Change::secret);
     });
     QStringList notes;
-    for (const SourceName &source : sourcesLeft(facts, names, isNewPassword))
+    for (const SourceName &source : staleSources(facts, names, isNewPassword))
         notes.append(
             Text::tr(
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")
                 .arg(source.name,
                      pack.describe(profile.configuration + u"/datasources/"_s + source.file)));
-    for (const QString &path :
-         userStoresOn(changedSources(facts, names, isNewPassword), profile, pack, changes))
+    for (const QString &path : userStoresUsingHostsOf(changedSources(facts, names, isNewPassword),
+                                                      profile, pack, changes))
         notes.append(
             Text::tr(
                 "The user store in %1 is not changed; enter a new address or password there too")
@@ -120,7 +122,7 @@ QStringList leftBehind(const ProductProfile &profile, const PackSource &pack, co
         if (holdsOwnAddress(place.path))
             paths.append(place.path);
     }
-    for (const QString &path : filesWith(names.address, paths, pack, changes))
+    for (const QString &path : filesContaining(names.address, paths, pack, changes))
         notes.append(
             Text::tr("%1 still contains the old address %2; change it there if it means this node")
                 .arg(pack.describe(path), names.address));

@@ -6,12 +6,14 @@
 
 namespace das {
 
-/// Whether two JDBC URLs lead to one server.
+/// Returns true if two JDBC URLs have the same host and port. If either cannot be parsed, the whole
+/// URLs are compared without their passwords.
 bool isSameServer(const QString &url, const QString &other);
 
-/// Sentences on what `changes` do not reach although it holds an address or a password that they
-/// replace elsewhere: datasources and user stores of the administrator, addresses to bind to.
-QStringList leftBehind(const ProductProfile &profile, const PackSource &pack, const Facts &facts,
-                       const HomeNames &names, const NodeChanges &changes);
+/// Returns translated notes about settings that keep an old address or password which `changes`
+/// replace elsewhere, such as custom datasources, user stores and bind addresses.
+QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
+                              const Facts &facts, const HomeNames &names,
+                              const NodeChanges &changes);
 
 } // namespace das

@@ -17,11 +17,11 @@ namespace das {
 namespace {
 
 constexpr int kContextLines = 3;
-// Longer texts are shown as replaced: their difference would take minutes.
+// Above this limit, the differing region is shown as one replacement to keep the diff fast.
 constexpr size_t kMaxComparedLines = 20000;
 
-/// With its byte order mark, which is a part of the first line.
-QString textOf(const QByteArray &bytes)
+/// Decodes a file as UTF-8, or as Latin-1 if that fails. A byte order mark stays in the first line.
+QString decodeForDiff(const QByteArray &bytes)
 {
     QStringDecoder utf8(QStringDecoder::Utf8,
                         QStringDecoder::Flag::Stateless | QStringDecoder::Flag::ConvertInitialBom);
@@ -29,37 +29,40 @@ QString textOf(const QByteArray &bytes)
     return utf8.hasError() ? QString::fromLatin1(bytes) : text;
 }
 
-/// A file as its lines.
+/// A decoded file, split into lines.
 struct FileLines {
-    explicit FileLines(const QByteArray &bytes) : text(textOf(bytes))
+    explicit FileLines(const QByteArray &bytes) : text(decodeForDiff(bytes))
     {
-        for (qsizetype at = 0; at < text.size();) {
-            const qsizetype lineBreak = text.indexOf(u'\n', at);
+        for (qsizetype lineStart = 0; lineStart < text.size();) {
+            const qsizetype lineBreak = text.indexOf(u'\n', lineStart);
             const qsizetype end = lineBreak < 0 ? text.size() : lineBreak + 1;
-            lines.push_back(QStringView(text).sliced(at, end - at));
-            at = end;
+            lines.push_back(QStringView(text).sliced(lineStart, end - lineStart));
+            lineStart = end;
         }
     }
     Q_DISABLE_COPY_MOVE(FileLines)
 
-    bool endsOpen(qsizetype line) const
+    /// Returns true if the 1-based `line` is the last line and has no line break.
+    bool lacksFinalNewline(qsizetype line) const
     {
         return line > 0 && line == std::ssize(lines) && !lines.back().endsWith(u'\n');
     }
 
     QString text;
-    std::vector<QStringView> lines; ///< with their "\n", so that a last one without it is another
+    /// Each line includes its "\n", so a missing final line break counts as a difference.
+    std::vector<QStringView> lines;
 };
 
-/// Those lines of a text that the other has too: a number for each different one, and where it is.
+/// The lines of one text that also occur in the other text. Only these are passed to the diff
+/// algorithm.
 struct SharedLines {
-    std::vector<int> numbers;
-    std::vector<size_t> places;
+    std::vector<int> lineIds;        ///< An ID for each line. Equal lines have equal IDs.
+    std::vector<size_t> lineIndexes; ///< The index of each line in its own text.
 
-    void add(int number, size_t place)
+    void add(int lineId, size_t lineIndex)
     {
-        numbers.push_back(number);
-        places.push_back(place);
+        lineIds.push_back(lineId);
+        lineIndexes.push_back(lineIndex);
     }
 };
 
@@ -69,23 +72,24 @@ struct SharedLinesOfBoth {
     SharedLines after;
 };
 
-SharedLinesOfBoth sharedLines(std::span<const QStringView> a, std::span<const QStringView> b)
+SharedLinesOfBoth sharedLines(std::span<const QStringView> oldLines,
+                              std::span<const QStringView> newLines)
 {
     const auto hash = [](QStringView line) { return qHash(line); };
-    std::unordered_map<QStringView, int, decltype(hash)> known(a.size(), hash);
-    for (const QStringView line : a)
-        known.try_emplace(line, int(known.size()));
-    std::vector<bool> isShared(known.size());
+    std::unordered_map<QStringView, int, decltype(hash)> idByLine(oldLines.size(), hash);
+    for (const QStringView line : oldLines)
+        idByLine.try_emplace(line, int(idByLine.size()));
+    std::vector<bool> isShared(idByLine.size());
     SharedLinesOfBoth shared;
-    for (size_t j = 0; j < b.size(); ++j) {
-        if (const auto found = known.find(b[j]); found != known.end()) {
+    for (size_t j = 0; j < newLines.size(); ++j) {
+        if (const auto found = idByLine.find(newLines[j]); found != idByLine.end()) {
             shared.after.add(found->second, j);
             isShared[size_t(found->second)] = true;
         }
     }
-    for (size_t i = 0; i < a.size(); ++i) {
-        if (const int number = known.at(a[i]); isShared[size_t(number)])
-            shared.before.add(number, i);
+    for (size_t i = 0; i < oldLines.size(); ++i) {
+        if (const int lineId = idByLine.at(oldLines[i]); isShared[size_t(lineId)])
+            shared.before.add(lineId, i);
     }
     return shared;
 }
@@ -96,19 +100,22 @@ struct EqualEnds {
     size_t trailing = 0;
 };
 
-/// How many lines both begin with, and how many they end with. Some of the latter are left to be
-/// compared: a block behind one of its kind is to be shown from its own begin to its end.
-EqualEnds equalEnds(const FileLines &before, const FileLines &after)
+/// Returns the lengths, in lines, of the common prefix and suffix. The suffix is shortened, so that
+/// a block inserted after a similar block appears in the diff from its first to its last line.
+EqualEnds commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
 {
-    constexpr size_t kCompared = 8;
-    const size_t most = std::min(before.lines.size(), after.lines.size());
-    const auto first = std::ranges::mismatch(before.lines, after.lines).in1 - before.lines.begin();
-    const auto same = static_cast<size_t>(first);
-    size_t last = 0;
-    while (last < most - same && before.lines[before.lines.size() - 1 - last] ==
-                                     after.lines[after.lines.size() - 1 - last])
-        ++last;
-    return {same, last > kCompared ? last - kCompared : 0};
+    constexpr size_t kSuffixLinesToCompare = 8;
+    const size_t maxCommonLength = std::min(before.lines.size(), after.lines.size());
+    const auto firstMismatch =
+        std::ranges::mismatch(before.lines, after.lines).in1 - before.lines.begin();
+    const auto prefixLength = static_cast<size_t>(firstMismatch);
+    size_t suffixLength = 0;
+    while (suffixLength < maxCommonLength - prefixLength &&
+           before.lines[before.lines.size() - 1 - suffixLength] ==
+               after.lines[after.lines.size() - 1 - suffixLength])
+        ++suffixLength;
+    return {prefixLength,
+            suffixLength > kSuffixLinesToCompare ? suffixLength - kSuffixLinesToCompare : 0};
 }
 
 /// The role of a line in a unified diff: unchanged, only in the old text, or only in the new text.
@@ -120,59 +127,66 @@ struct ComparedLine {
     int after = 0;  ///< line number in the new text, from 1; 0 where it has none
 };
 
-/// The lines from shortly before the first difference to shortly behind the last one.
+/// Returns all lines from the first to the last difference, with context lines at both ends.
 std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines &after)
 {
-    const EqualEnds equal = equalEnds(before, after);
-    const size_t first = equal.leading;
-    const size_t last = equal.trailing;
-    const std::span a = std::span(before.lines).subspan(first, before.lines.size() - first - last);
-    const std::span b = std::span(after.lines).subspan(first, after.lines.size() - first - last);
+    const EqualEnds commonLengths = commonPrefixAndSuffix(before, after);
+    const size_t prefixLength = commonLengths.leading;
+    const size_t suffixLength = commonLengths.trailing;
+    const std::span oldLines =
+        std::span(before.lines)
+            .subspan(prefixLength, before.lines.size() - prefixLength - suffixLength);
+    const std::span newLines =
+        std::span(after.lines)
+            .subspan(prefixLength, after.lines.size() - prefixLength - suffixLength);
     std::vector<ComparedLine> lines;
     const auto add = [&](LineKind kind, size_t i, size_t j) {
         lines.push_back({kind, kind == LineKind::Added ? 0 : int(i) + 1,
                          kind == LineKind::Removed ? 0 : int(j) + 1});
     };
-    for (size_t k = first - std::min<size_t>(first, kContextLines); k < first; ++k)
+    for (size_t k = prefixLength - std::min<size_t>(prefixLength, kContextLines); k < prefixLength;
+         ++k)
         add(LineKind::Context, k, k);
     size_t i = 0;
     size_t j = 0;
-    const auto addChanges = [&](size_t endOfA, size_t endOfB) {
-        for (; i < endOfA; ++i)
-            add(LineKind::Removed, first + i, 0);
-        for (; j < endOfB; ++j)
-            add(LineKind::Added, 0, first + j);
+    const auto addChanges = [&](size_t oldEnd, size_t newEnd) {
+        for (; i < oldEnd; ++i)
+            add(LineKind::Removed, prefixLength + i, 0);
+        for (; j < newEnd; ++j)
+            add(LineKind::Added, 0, prefixLength + j);
     };
-    if (a.size() + b.size() <= kMaxComparedLines) {
-        const auto [inA, inB] = sharedLines(a, b);
-        dtl::Diff<int, std::vector<int>> diff(inA.numbers, inB.numbers);
+    if (oldLines.size() + newLines.size() <= kMaxComparedLines) {
+        const auto [sharedOld, sharedNew] = sharedLines(oldLines, newLines);
+        dtl::Diff<int, std::vector<int>> diff(sharedOld.lineIds, sharedNew.lineIds);
         diff.compose();
-        // Its own line numbers are wrong where a long difference is found in parts.
-        size_t placeInA = 0;
-        size_t placeInB = 0;
-        for (const auto &[number, info] : diff.getSes().getSequence()) {
+        // The positions are counted here, because dtl reports wrong ones if it splits a long diff.
+        size_t oldPosition = 0;
+        size_t newPosition = 0;
+        for (const auto &[lineId, info] : diff.getSes().getSequence()) {
             if (info.type == dtl::SES_DELETE) {
-                ++placeInA;
+                ++oldPosition;
             } else if (info.type == dtl::SES_ADD) {
-                ++placeInB;
+                ++newPosition;
             } else {
-                addChanges(inA.places[placeInA++], inB.places[placeInB++]);
-                add(LineKind::Context, first + i++, first + j++);
+                addChanges(sharedOld.lineIndexes[oldPosition++],
+                           sharedNew.lineIndexes[newPosition++]);
+                add(LineKind::Context, prefixLength + i++, prefixLength + j++);
             }
         }
     }
-    addChanges(a.size(), b.size());
-    for (size_t k = 0; k < std::min<size_t>(last, kContextLines); ++k)
-        add(LineKind::Context, before.lines.size() - last + k, after.lines.size() - last + k);
+    addChanges(oldLines.size(), newLines.size());
+    for (size_t k = 0; k < std::min<size_t>(suffixLength, kContextLines); ++k)
+        add(LineKind::Context, before.lines.size() - suffixLength + k,
+            after.lines.size() - suffixLength + k);
     return lines;
 }
 
-/// The changed lines with their context, a run for each place.
-std::vector<std::span<const ComparedLine>> hunksOf(std::span<const ComparedLine> lines)
+/// Groups the changed lines and their context into the hunks of a unified diff.
+std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const ComparedLine> lines)
 {
     std::vector<std::span<const ComparedLine>> hunks;
     size_t begin = 0;
-    size_t end = 0; // of the last hunk
+    size_t end = 0; // The end index of the most recent hunk.
     for (size_t i = 0; i < lines.size(); ++i) {
         if (lines[i].kind == LineKind::Context)
             continue;
@@ -187,84 +201,87 @@ std::vector<std::span<const ComparedLine>> hunksOf(std::span<const ComparedLine>
     return hunks;
 }
 
-/// Those lines of a hunk that have a `number` in a text, as they are shown, one after the other.
-class ShownLines {
+/// Iterates over the old or the new lines of a hunk, with passwords masked if requested.
+class HunkSideReader {
 public:
-    ShownLines(std::span<const ComparedLine> hunk, const FileLines &text, int ComparedLine::*number,
-               Passwords passwords)
+    HunkSideReader(std::span<const ComparedLine> hunk, const FileLines &file,
+                   int ComparedLine::*lineNumber, Passwords passwords)
     {
-        const auto isThere = [number](const ComparedLine &line) { return line.*number > 0; };
-        m_count = static_cast<int>(std::ranges::count_if(hunk, isThere));
-        if (m_count == 0)
+        const auto isOnThisSide = [lineNumber](const ComparedLine &line) {
+            return line.*lineNumber > 0;
+        };
+        m_lineCount = static_cast<int>(std::ranges::count_if(hunk, isOnThisSide));
+        if (m_lineCount == 0)
             return;
-        m_first = (*std::ranges::find_if(hunk, isThere)).*number;
-        const QStringView begin = text.lines[size_t(m_first) - 1];
-        const QStringView end = text.lines[size_t(m_first + m_count) - 2];
-        const qsizetype from = begin.data() - text.text.constData();
-        const qsizetype to = end.data() + end.size() - text.text.constData();
-        m_text = passwords == Passwords::Shown ? text.text.sliced(from, to - from)
-                                               : withPasswordsMasked(text.text, from, to);
+        m_firstLine = (*std::ranges::find_if(hunk, isOnThisSide)).*lineNumber;
+        const QStringView firstLine = file.lines[size_t(m_firstLine) - 1];
+        const QStringView lastLine = file.lines[size_t(m_firstLine + m_lineCount) - 2];
+        const qsizetype from = firstLine.data() - file.text.constData();
+        const qsizetype to = lastLine.data() + lastLine.size() - file.text.constData();
+        m_text = passwords == Passwords::Shown ? file.text.sliced(from, to - from)
+                                               : withPasswordsMasked(file.text, from, to);
     }
 
-    /// Without its line break.
+    /// Returns the next line without its line break.
     QStringView next()
     {
-        const qsizetype lineBreak = m_text.indexOf(u'\n', m_at);
-        const qsizetype begin = m_at;
-        m_at = lineBreak < 0 ? m_text.size() + 1 : lineBreak + 1;
-        return QStringView(m_text).sliced(begin, m_at - 1 - begin);
+        const qsizetype lineBreak = m_text.indexOf(u'\n', m_position);
+        const qsizetype begin = m_position;
+        m_position = lineBreak < 0 ? m_text.size() + 1 : lineBreak + 1;
+        return QStringView(m_text).sliced(begin, m_position - 1 - begin);
     }
 
     qsizetype size() const { return m_text.size(); }
-    /// "12,3": where they are in their text.
+    /// Returns the first line number and the line count for the hunk header, such as "12,3".
     QString range() const
     {
-        return m_count == 1 ? QString::number(m_first) : u"%1,%2"_s.arg(m_first).arg(m_count);
+        return m_lineCount == 1 ? QString::number(m_firstLine)
+                                : u"%1,%2"_s.arg(m_firstLine).arg(m_lineCount);
     }
 
 private:
-    int m_first = 0;
-    int m_count = 0;
+    int m_firstLine = 0;
+    int m_lineCount = 0;
     QString m_text;
-    qsizetype m_at = 0;
+    qsizetype m_position = 0;
 };
 
 void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const FileLines &before,
              const FileLines &after, Passwords passwords)
 {
-    ShownLines old(hunk, before, &ComparedLine::before, passwords);
-    ShownLines now(hunk, after, &ComparedLine::after, passwords);
+    HunkSideReader oldSide(hunk, before, &ComparedLine::before, passwords);
+    HunkSideReader newSide(hunk, after, &ComparedLine::after, passwords);
     QString &text = diff.unified;
-    text += u"@@ -%1 +%2 @@\n"_s.arg(old.range(), now.range());
-    text.reserve(text.size() + old.size() + now.size() + std::ssize(hunk));
+    text += u"@@ -%1 +%2 @@\n"_s.arg(oldSide.range(), newSide.range());
+    text.reserve(text.size() + oldSide.size() + newSide.size() + std::ssize(hunk));
     for (const ComparedLine &line : hunk) {
-        const QStringView removed = line.before > 0 ? old.next() : QStringView();
+        const QStringView removed = line.before > 0 ? oldSide.next() : QStringView();
         diff.added += line.kind == LineKind::Added ? 1 : 0;
         diff.removed += line.kind == LineKind::Removed ? 1 : 0;
         text += line.kind == LineKind::Context ? u' ' : line.kind == LineKind::Added ? u'+' : u'-';
-        text += line.after > 0 ? now.next() : removed; // context as it will be
+        text += line.after > 0 ? newSide.next() : removed; // Context lines come from the new text.
         text += u'\n';
-        if (before.endsOpen(line.before) || after.endsOpen(line.after))
+        if (before.lacksFinalNewline(line.before) || after.lacksFinalNewline(line.after))
             text += u"\\ No newline at end of file\n"_s;
     }
 }
 
-/// Without the lines that name the file.
-FileDiff comparedOf(const FileChange &file, Passwords passwords)
+/// Returns the hunks of the diff, without the "---" and "+++" header lines.
+FileDiff diffHunks(const FileChange &file, Passwords passwords)
 {
     const FileLines before(file.before);
     const FileLines after(file.after);
     FileDiff diff;
     const std::vector<ComparedLine> lines = comparedLines(before, after);
-    for (const std::span<const ComparedLine> hunk : hunksOf(lines))
+    for (const std::span<const ComparedLine> hunk : splitIntoHunks(lines))
         addHunk(diff, hunk, before, after, passwords);
     return diff;
 }
 
-/// `compared` is asked where there are lines to compare.
-template <typename Compared>
-FileDiff namedDiff(const QString &nodeId, const FileChange &file, const DiffSides &sides,
-                   const Compared &compared)
+/// Returns the diff with its file header. `computeHunks` is called only for a changed text file.
+template <typename HunkFunction>
+FileDiff diffWithHeader(const QString &nodeId, const FileChange &file, const DiffSides &sides,
+                        const HunkFunction &computeHunks)
 {
     if (file.before == file.after)
         return {};
@@ -273,7 +290,7 @@ FileDiff namedDiff(const QString &nodeId, const FileChange &file, const DiffSide
     const QString to = sides.after + u'/' + name;
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(from, to), 0, 0};
-    FileDiff diff = compared();
+    FileDiff diff = computeHunks();
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(from, to));
     return diff;
 }
@@ -283,16 +300,16 @@ FileDiff namedDiff(const QString &nodeId, const FileChange &file, const DiffSide
 FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwords,
                 const DiffSides &sides)
 {
-    return namedDiff(nodeId, file, sides, [&] { return comparedOf(file, passwords); });
+    return diffWithHeader(nodeId, file, sides, [&] { return diffHunks(file, passwords); });
 }
 
-FileDiff NodeDiffs::of(const QString &nodeId, const FileChange &file)
+FileDiff NodeDiffs::diffFor(const QString &nodeId, const FileChange &file)
 {
-    return namedDiff(nodeId, file, {}, [&] {
-        Known &known = m_known[file.path];
-        if (known.before != file.before || known.after != file.after)
-            known = {file.before, file.after, comparedOf(file, m_passwords)};
-        return known.diff;
+    return diffWithHeader(nodeId, file, {}, [&] {
+        CachedDiff &cached = m_cache[file.path];
+        if (cached.before != file.before || cached.after != file.after)
+            cached = {file.before, file.after, diffHunks(file, m_passwords)};
+        return cached.diff;
     });
 }
 

@@ -8,42 +8,44 @@
 
 namespace das {
 
+/// Selects whether a diff displays passwords or masks them.
 enum class Passwords : quint8 { Masked, Shown };
 
+/// The unified diff of one file.
 struct FileDiff {
-    QString unified; ///< "" where nothing differs; else with "--- a/NODE/PATH" and "+++
-                     ///< b/NODE/PATH" lines
-    int added = 0;   ///< lines
-    int removed = 0; ///< lines
+    /// The diff text, including the "---" and "+++" header lines. It is empty if nothing differs.
+    QString unified;
+    int added = 0;   ///< The number of added lines.
+    int removed = 0; ///< The number of removed lines.
 };
 
-/// The two folders that a unified diff names.
+/// The path prefixes of the old and the new file in the header of a unified diff.
 struct DiffSides {
     QString before = u"a"_s;
     QString after = u"b"_s;
 };
 
-/// The difference of one file, three lines of context. Lines are compared as they are and shown
-/// masked, so a changed password still shows as a changed line.
+/// Returns the unified diff of one file with three lines of context. Passwords are masked after the
+/// comparison, so a changed password still appears as a changed line.
 FileDiff diffOf(const QString &nodeId, const FileChange &file, Passwords passwords,
                 const DiffSides &sides = {});
 
-/// The same for one node after the other: a file that is changed as on a node before is compared
-/// once.
+/// Creates the diffs for many nodes, and reuses a diff if the next node changes a file identically.
 class NodeDiffs {
 public:
     explicit NodeDiffs(Passwords passwords = Passwords::Masked) : m_passwords(passwords) {}
 
-    FileDiff of(const QString &nodeId, const FileChange &file);
+    /// Returns the same result as diffOf() with the default path prefixes.
+    FileDiff diffFor(const QString &nodeId, const FileChange &file);
 
 private:
-    struct Known {
+    struct CachedDiff {
         QByteArray before;
         QByteArray after;
-        FileDiff diff; ///< without the lines that name the file
+        FileDiff diff; ///< The hunks only, without the file header.
     };
     Passwords m_passwords;
-    QHash<QString, Known> m_known; ///< the newest of each path
+    QHash<QString, CachedDiff> m_cache; ///< The most recent diff of each file, keyed by path.
 };
 
 } // namespace das

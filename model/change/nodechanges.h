@@ -8,37 +8,41 @@
 
 namespace das {
 
-/// One value that an edit gives a file.
+/// Describes one edited value of a file, for display to the user.
 struct Change {
-    QString editId;
-    int line = 0;   ///< in FileChange::after
-    QString before; ///< masked where secret
-    QString after;  ///< masked where secret
-    QString why;
-    bool secret = false;
+    QString editId; ///< The ID of the profile edit that caused the change.
+    int line = 0;   ///< The 1-based line in FileChange::after, or 0 if the whole file is copied.
+    QString before; ///< The old value with passwords masked, or empty if there was none.
+    QString after;  ///< The new value with passwords masked.
+    QString reason; ///< The translated explanation of why the change is needed.
+    bool secret = false; ///< True if the edit writes a password.
 };
 
-/// One file of a home: what it is and what it becomes.
+/// The old and the new contents of one file in an installation folder.
 struct FileChange {
-    QString path; ///< below the home
+    QString path; ///< The path relative to the installation folder.
     QByteArray before;
-    QByteArray after; ///< empty, but for a new file: it goes
-    int mode = 0644;  ///< Unix permission bits it gets; closed to others where it holds a password
-    bool isNew = false; ///< the pack has no such file; `before` is empty
+    /// The new contents. If they are empty and `isNew` is false, the file is deleted.
+    QByteArray after;
+    /// The Unix permission bits to set. Only the owner may read a file that contains a password.
+    int mode = 0644;
+    bool isNew = false; ///< True if the file does not exist yet, in which case `before` is empty.
     bool isBinary = false;
     QList<Change> changes;
 };
 
-/// Every file of one node that differs from the pack. What is previewed is, byte for byte, what is
-/// written.
+/// All file changes that configure one node. The preview and the deployment use the same bytes.
 struct NodeChanges {
     QString nodeId;
     QList<FileChange> files;
-    bool flagsInLauncher = false; ///< the launcher carries the start flags
-    QStringList notes; ///< what the user should know, such as an optional file that is absent
-    /// Where they start from a snapshot: its files that the plan needs as they are.
+    /// True if the role flags are written into the start script rather than the start command.
+    bool flagsInLauncher = false;
+    /// Translated remarks for the user, for example that an optional file is missing.
+    QStringList notes;
+    /// The files that already match the plan. Set only if the changes are based on a snapshot.
     std::optional<QList<FileChange>> unchanged = {};
-    QString objection = {}; ///< why they can be shown, but not written
+    /// The reason why the changes may be previewed but not deployed, or empty if there is none.
+    QString refusalReason = {};
 };
 
 } // namespace das

@@ -17,20 +17,20 @@ namespace das {
 
 namespace {
 
-/// Below the home, for a path below the folder of the analytics server.
-QString inServer(const ProductProfile &profile, const QString &path)
+/// Converts a path relative to the analytics server into one relative to the installation folder.
+QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path)
 {
     return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
 }
 
-/// A pack with the files of a peer laid over it.
+/// A view of a product pack in which the files of a peer node override the original files.
 class PeerView final : public PackSource {
 public:
     PeerView(const Snapshot &peer, const PackSource &stock) : m_peer(peer), m_stock(stock) {}
 
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
-        return ownerOf(path).read(path);
+        return sourceOfFile(path).read(path);
     }
     QStringList fileNames(const QString &folder) const override
     {
@@ -38,10 +38,13 @@ public:
         names.removeDuplicates();
         return names;
     }
-    QString describe(const QString &path) const override { return ownerOf(path).describe(path); }
+    QString describe(const QString &path) const override
+    {
+        return sourceOfFile(path).describe(path);
+    }
 
 private:
-    const PackSource &ownerOf(const QString &path) const
+    const PackSource &sourceOfFile(const QString &path) const
     {
         return m_peer.files.contains(path) ? m_peer : m_stock;
     }
@@ -50,7 +53,8 @@ private:
     const PackSource &m_stock;
 };
 
-/// What snapshot.sh --with-secrets would print of a home on this computer.
+/// Reads the files of peerPaths() from an installation folder on this computer into a snapshot that
+/// includes the secrets. Fails if a file cannot be read.
 Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &home)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(home);
@@ -79,38 +83,41 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
     return snapshot;
 }
 
-/// Nothing else of a snapshot, nor what a server writes for itself (facts: files, own files of a
-/// node).
-bool isForOthers(const ProductProfile &profile, const QString &path)
+/// Returns true if a new node should copy this file from its peer. Files that each server generates
+/// for itself are excluded (facts: files, own files of a node).
+bool isCopiedFromPeer(const ProductProfile &profile, const QString &path)
 {
-    const auto holdsIt = [&path](const QString &folder) {
+    const auto containsPath = [&path](const QString &folder) {
         return path == folder || path.startsWith(folder + u'/');
     };
-    return std::ranges::any_of(peerPaths(profile), holdsIt) &&
+    return std::ranges::any_of(peerPaths(profile), containsPath) &&
            !profile.traits.nodeIdFiles.contains(path) &&
            !path.endsWith("/local-shard-allocation-config.conf"_L1) &&
            !path.contains("/patch0000/"_L1);
 }
 
-void giveOwnAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
-                      const NodePlan &node)
+/// Replaces the peer's IP address and host names with those of `node` in the copied files. The
+/// member list in axis2.xml is left unchanged.
+void replacePeerAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
+                          const NodePlan &node)
 {
     for (QString NodePlan::*address :
          {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
-        const auto isOfAnother = [&](const NodePlan &other) {
+        const auto sharesAddress = [&](const NodePlan &other) {
             return other.id != peer.id && other.*address == peer.*address;
         };
         if ((peer.*address).isEmpty() || peer.*address == "localhost"_L1 ||
-            (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, isOfAnother)))
-            continue; // such as that of a load balancer
-        const QString word = addressPattern(peer.*address);
-        const QString own = (node.*address).isEmpty() ? node.ip : node.*address;
+            (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, sharesAddress)))
+            continue; // A host name shared by several nodes may belong to a load balancer.
+        const QString peerAddressPattern = addressPattern(peer.*address);
+        const QString newAddress = (node.*address).isEmpty() ? node.ip : node.*address;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            const QString noMember =
+            const QString notInMemberList =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
             if (holdsOwnAddress(path))
                 bytes = QString::fromLatin1(bytes)
-                            .replace(QRegularExpression(noMember + word), own)
+                            .replace(QRegularExpression(notInMemberList + peerAddressPattern),
+                                     newAddress)
                             .toLatin1();
         }
     }
@@ -126,42 +133,43 @@ Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer
     Result<Snapshot> files = peer.snapshot.isEmpty() ? snapshotOfFolder(profile, peer.home)
                                                      : openSnapshot(peer.snapshot);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
-        // A launcher may carry the flags of its roles (facts: launcher, flags).
-        if (!isForOthers(profile, path) || files->files.value(path).isEmpty() ||
+        // The start script may contain the flags of the peer's roles (facts: launcher, flags).
+        if (!isCopiedFromPeer(profile, path) || files->files.value(path).isEmpty() ||
             (path == profile.launcher && peer.roles != node.roles))
             files->files.remove(path);
     }
     return files;
 }
 
-/// The keystores that the peer uses, and has where a new node takes nothing from.
-QStringList keystoresElsewhere(const ProductProfile &profile, const Snapshot &peer)
+/// Returns the paths of the peer's keystore and truststore if they are outside the copied folders.
+QStringList uncopiedKeystores(const ProductProfile &profile, const Snapshot &peer)
 {
     PackFiles files(peer, profile);
     QStringList paths{files.value(u"keystore.location"_s).text,
                       files.value(u"truststore.location"_s).text};
     paths.removeIf([&profile](QString path) {
         return path.isEmpty() ||
-               isForOthers(profile, path.replace(u"${carbon.home}/"_s, inServer(profile, {})));
+               isCopiedFromPeer(
+                   profile, path.replace(u"${carbon.home}/"_s, pathInAnalyticsServer(profile, {})));
     });
     return paths;
 }
 
-/// Adds a file of the peer to `changes`, as a change of the stock file.
-Result<> takeOver(const QString &path, const QByteArray &bytes, const PackSource &stock,
-                  const QString &peer, NodeChanges &changes)
+/// Records a file copied from the peer in `changes`, as a change relative to the original file.
+Result<> addPeerFile(const QString &path, const QByteArray &bytes, const PackSource &stock,
+                     const QString &peer, NodeChanges &changes)
 {
-    const Result<std::optional<PackFile>> present = stock.read(path);
-    if (!present)
-        return tl::unexpected(present.error());
-    const PackFile before = present->value_or(PackFile());
+    const Result<std::optional<PackFile>> stockFile = stock.read(path);
+    if (!stockFile)
+        return tl::unexpected(stockFile.error());
+    const PackFile before = stockFile->value_or(PackFile());
     if (before.bytes == bytes)
         return {};
     auto file = std::ranges::find(changes.files, path, &FileChange::path);
     if (file == changes.files.end())
         file = changes.files.insert(file, {path, {}, bytes, before.mode, false, false, {}});
     file->before = before.bytes;
-    file->isNew = !present->has_value();
+    file->isNew = !stockFile->has_value();
     file->isBinary = bytes.contains('\0');
     const bool isPrivate = path.contains("/security/"_L1) ||
                            (!file->isBinary && !secretNamesIn(file->after).isEmpty());
@@ -197,15 +205,15 @@ QString addressPattern(const QString &address)
 
 QString userStoreFolder(const ProductProfile &profile)
 {
-    return inServer(profile, u"repository/deployment/server/userstores"_s);
+    return pathInAnalyticsServer(profile, u"repository/deployment/server/userstores"_s);
 }
 
 QStringList peerPaths(const ProductProfile &profile)
 {
     return {profile.configuration,
-            inServer(profile, u"repository/resources/security"_s),
+            pathInAnalyticsServer(profile, u"repository/resources/security"_s),
             userStoreFolder(profile),
-            inServer(profile, u"bin/load-spark-env-vars.sh"_s),
+            pathInAnalyticsServer(profile, u"bin/load-spark-env-vars.sh"_s),
             profile.driverFolder,
             profile.bundleFolder,
             QDir::cleanPath(profile.bundleFolder + u"/../patches"_s),
@@ -222,25 +230,25 @@ Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const Cluster
     Result<Snapshot> files = filesOfPeer(profile, *peer, node);
     if (!files)
         return tl::unexpected(files.error());
-    giveOwnAddresses(*files, plan, *peer, node);
-    NodePlan itself = node;
-    itself.like.clear();
+    replacePeerAddresses(*files, plan, *peer, node);
+    NodePlan nodeWithoutPeer = node;
+    nodeWithoutPeer.like.clear();
     Result<NodeChanges> changes =
-        computeChanges(profile, plan, itself, secrets, PeerView(*files, stock));
+        computeChanges(profile, plan, nodeWithoutPeer, secrets, PeerView(*files, stock));
     if (!changes)
         return changes;
     for (const auto &[path, bytes] : files->files.asKeyValueRange()) {
-        if (const Result<> taken = takeOver(path, bytes, stock, peer->id, *changes); !taken)
-            return tl::unexpected(taken.error());
+        if (const Result<> added = addPeerFile(path, bytes, stock, peer->id, *changes); !added)
+            return tl::unexpected(added.error());
     }
     if (peer->roles != node.roles)
         changes->notes.append(Text::tr("%1 is not copied, because %2 has other roles")
                                   .arg(profile.launcher, peer->id));
-    for (const QString &path : keystoresElsewhere(profile, *files))
+    for (const QString &path : uncopiedKeystores(profile, *files))
         changes->notes.append(
             Text::tr("The keystore %1 is not copied; copy it from %2").arg(path, peer->id));
     if (!files->hasSecrets)
-        changes->objection =
+        changes->refusalReason =
             Text::tr("%1 needs the passwords and keystores of %2; deploy over SSH, or create its "
                      "snapshot with snapshot.sh --with-secrets")
                 .arg(node.id, peer->id);

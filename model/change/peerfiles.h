@@ -7,22 +7,25 @@
 
 namespace das {
 
-/// The folders and files of a home that a new node takes from a peer: configuration, keystores,
-/// jars, patches and the launcher (facts: files, own files of a node).
+/// Returns the relative paths that a new node copies from a peer node: configuration, keystores,
+/// jars, patches and the start script (facts: files, own files of a node).
 QStringList peerPaths(const ProductProfile &profile);
 
-/// Where further user stores lie, below the home.
+/// Returns the folder of the secondary user stores, relative to the installation folder.
 QString userStoreFolder(const ProductProfile &profile);
 
-/// Whether an address of a node is its own in that file; elsewhere it may be that of a service
-/// there.
+/// Returns true if a node's address in this file refers to the node itself. In other files, the
+/// address may refer to another service on the same host.
 bool holdsOwnAddress(const QString &path);
-/// A regular expression for an address that is not part of a longer one.
+/// Returns a regular expression that matches `address` unless it is part of a longer address.
 QString addressPattern(const QString &address);
 
-/// What the stock files of a node become that is `like` another: those of that peer, with the
-/// edits of the plan. The peer is read from its snapshot or its home, whose paths are absolute.
-/// Without `like`, the peer is the node itself as it is now.
+/// Returns the changes that turn the original files into a copy of a peer node's configuration,
+/// with the plan's edits applied on top.
+///
+/// The peer is `node.like`, or the node's own current installation if that is empty. Its snapshot
+/// or installation folder must be an absolute path. Fails if the peer is not in the plan, if its
+/// files cannot be read on this computer, or if computeChanges() fails.
 Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node, const Secrets &secrets,
                                     const PackSource &stock);

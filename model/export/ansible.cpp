@@ -64,7 +64,7 @@ QByteArray hashPlaceholder(const QString &path)
 Secrets passwordPlaceholders(const ClusterPlan &plan)
 {
     Secrets placeholders;
-    for (const QString &name : missingSecrets(plan, {}) + furtherSecrets(plan))
+    for (const QString &name : missingSecrets(plan, {}) + optionalSecretNames(plan))
         placeholders.insert(name, kPlaceholder.arg(name));
     return placeholders;
 }
@@ -117,7 +117,7 @@ public:
         // What nodes have of their own keeps the further passwords that nobody gave.
         ClusterWork keeping = work;
         keeping.secrets = passwordPlaceholders(m_plan);
-        for (const QString &name : furtherSecrets(m_plan)) {
+        for (const QString &name : optionalSecretNames(m_plan)) {
             if (!work.secrets.contains(name) && !work.isPreview)
                 keeping.secrets.remove(name);
         }
@@ -206,7 +206,7 @@ private:
         m_last = std::move(*zip);
         QString diff;
         for (const FileChange &file : changes.files)
-            diff += m_diffs.of(node.id, file).unified;
+            diff += m_diffs.diffFor(node.id, file).unified;
         // A pack that was configured before brings passwords of its own along.
         m_stage.add(u"bundles/"_s + host + u".zip"_s, m_last.bytes, kPrivateFile);
         add(u"bundles/"_s + host + u".diff"_s, diff.toUtf8());

@@ -136,7 +136,7 @@ QString passwordExpression(const ClusterPlan &plan, const DatabaseConnection &co
 /// Those of connections, and of accounts: one that is left empty is that of its connection.
 void addFurtherPasswords(YAML::Emitter &yaml, const ClusterPlan &plan)
 {
-    const QStringList further = furtherSecrets(plan);
+    const QStringList further = optionalSecretNames(plan);
     if (further.isEmpty())
         return;
     yaml << YAML::Newline << YAML::Comment("yamllint disable rule:line-length"); // by ansible-lint
@@ -248,7 +248,7 @@ QByteArray ansibleVault(const ClusterPlan &plan, const Secrets &secrets)
     addVariable(yaml, "vault_mysql_password", secrets.value(kDatabasePasswordName));
     if (plan.deploymentSync.kind == SyncKind::Svn)
         addVariable(yaml, "vault_svn_password", secrets.value(kSvnPasswordName));
-    if (const QStringList further = furtherSecrets(plan); !further.isEmpty()) {
+    if (const QStringList further = optionalSecretNames(plan); !further.isEmpty()) {
         yaml << YAML::Key << "vault_further_passwords" << YAML::Value << YAML::BeginMap;
         for (const QString &name : further)
             addVariable(yaml, name.toLatin1().constData(), secrets.value(name));

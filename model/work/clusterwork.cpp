@@ -40,8 +40,8 @@ Result<NodeChanges> WorkChanges::of(const NodeStart &start)
 {
     Result<NodeChanges> changes =
         start.path == start.node.home ? ofHome(start.node) : ofPack(start);
-    if (changes && !changes->objection.isEmpty() && !m_work.isPreview)
-        return fail(changes->objection);
+    if (changes && !changes->refusalReason.isEmpty() && !m_work.isPreview)
+        return fail(changes->refusalReason);
     return changes;
 }
 
@@ -68,9 +68,9 @@ Result<NodeChanges> WorkChanges::ofPack(const NodeStart &start)
             return tl::unexpected(pack.error());
         m_path = start.path;
         m_pack = std::move(*pack);
-        m_changes.turnTo(*m_pack);
+        m_changes.setPack(*m_pack);
     }
-    return m_changes.of(start.node);
+    return m_changes.changesFor(start.node);
 }
 
 Result<std::optional<Error>> refusalOf(const PackSource &pack, const ProductProfile &profile)

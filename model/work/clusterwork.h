@@ -22,7 +22,7 @@ struct ClusterWork {
     QString source; ///< the stock pack, absolute
     const ProductProfile *profile = nullptr;
     QString planFile = {};  ///< empty if the plan was not saved
-    bool isPreview = false; ///< nothing is written: no NodeChanges::objection counts
+    bool isPreview = false; ///< nothing is written: no NodeChanges::refusalReason counts
     QString draftId = {};   ///< Identifies a plan that has no file, for as long as it is open.
 };
 
@@ -52,7 +52,7 @@ class WorkChanges {
 public:
     explicit WorkChanges(const ClusterWork &work);
 
-    /// Fails as openPackOf() and PackChanges::of() do.
+    /// Fails as openPackOf() and PackChanges::changesFor() do.
     Result<NodeChanges> of(const NodeStart &start);
 
 private:

@@ -134,7 +134,7 @@ private slots:
             QVERIFY_OK(changes);
             for (const FileChange &file : changes->files) {
                 for (const Change &change : file.changes)
-                    QVERIFY2(!(change.before + change.after + change.why).contains(u"-secret"_s),
+                    QVERIFY2(!(change.before + change.after + change.reason).contains(u"-secret"_s),
                              qPrintable(change.editId));
             }
         }

@@ -129,12 +129,13 @@ private slots:
     {
         NodeDiffs diffs;
         const FileChange change = changeOf("a\nb\n", "a\nc\n");
-        QCOMPARE(diffs.of(u"n"_s, change).unified,
+        QCOMPARE(diffs.diffFor(u"n"_s, change).unified,
                  diffOf(u"n"_s, change, Passwords::Masked).unified);
-        QCOMPARE(diffs.of(u"m"_s, change).unified,
+        QCOMPARE(diffs.diffFor(u"m"_s, change).unified,
                  diffOf(u"m"_s, change, Passwords::Masked).unified);
         const FileChange other = changeOf("a\nb\n", "a\nd\n");
-        QCOMPARE(diffs.of(u"m"_s, other).unified, diffOf(u"m"_s, other, Passwords::Masked).unified);
+        QCOMPARE(diffs.diffFor(u"m"_s, other).unified,
+                 diffOf(u"m"_s, other, Passwords::Masked).unified);
     }
 
     void passwords_show_when_asked()

@@ -31,7 +31,7 @@ FilePreview filePreview(const FileChange &file, const FileDiff &masked, const Fi
                                 .secret = change.secret,
                                 .before = change.before,
                                 .after = change.after,
-                                .why = change.why});
+                                .reason = change.reason});
     return preview;
 }
 
@@ -45,9 +45,9 @@ NodeTask comparison(ClusterPreview &preview)
             QList<FileDiff> masked;
             QList<FileDiff> shown;
             for (const FileChange &file : changes.files) {
-                masked.append(masking.of(changes.nodeId, file));
+                masked.append(masking.diffFor(changes.nodeId, file));
                 const bool hasSecret = masked.last().unified.contains(kMaskedPassword);
-                shown.append(hasSecret ? showing.of(changes.nodeId, file) : masked.last());
+                shown.append(hasSecret ? showing.diffFor(changes.nodeId, file) : masked.last());
             }
             return [&preview, changes, masked, shown] {
                 NodePreview &node = preview.nodes.emplaceBack();
