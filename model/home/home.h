@@ -1,51 +1,66 @@
 #pragma once
 
+/// \file
+/// Reads the datasources, registry mounts and cluster settings of an installation folder.
+///
+/// model/change uses the result to keep the names that an existing installation has chosen.
+/// model/import builds a plan from it, and model/rollout reads it when it imports over SSH.
 #include "pack/packfiles.h"
 
 namespace das {
 
-/// One active datasource. Names are not trimmed (facts: files, values).
+/// A datasource that is defined in an installation folder and is not commented out. Like the
+/// product, the reader does not trim its names (facts: files, values).
 struct DataSource : SourceName {
-    QString type; ///< "RDBMS", "HBASE", "HDFS"
+    QString type; ///< The type of the definition, such as "RDBMS", "HBASE" or "HDFS".
     Place place;
     HomeValue urlValue, userValue, driver;
-    HomeValue pool; ///< the most connections it opens
+    HomeValue maxPoolSize; ///< The maximum number of open connections (maxActive).
 };
 
-/// A mount of registry.xml, followed over its instance and configuration to the JNDI name of a
-/// datasource (facts: registry, shared registry). A link that leads nowhere is not there.
+/// A mount in registry.xml, resolved through its remoteInstance and dbConfig to the JNDI name of a
+/// datasource (facts: registry, shared registry). Members after a broken reference are missing.
 struct Mount {
-    HomeValue path, instance, cacheId, configuration, dataSource;
-    bool hasCacheId = false; ///< as it should be: user@URL of the datasource
+    HomeValue path, instance, cacheId, dbConfig, dataSource;
+    /// True if the cacheId has the expected form, which is user@URL of the datasource.
+    bool hasExpectedCacheId = false;
 };
 
-/// What an installation folder contains, beside the single values at the places of its profile.
+/// The configuration of an installation folder that goes beyond single values of the profile.
 struct Home {
-    QList<DataSource> sources; ///< in the order in which the product reads them
-    /// What names the datasource of each purpose; none for those that the home does without.
+    QList<DataSource> sources; ///< The datasources in the order in which the product reads them.
+    /// The name or JNDI name of the datasource for each purpose, keyed by the plan's database key
+    /// (such as "users"). Optional purposes that the installation does not use have no entry.
     QMap<QString, HomeValue> references;
     QList<Mount> mounts;
-    QMap<QString, HomeValue> stores; ///< the datasources of events and index data, by store
-    HomeValue mode;                  ///< of the event processor: the first that is enabled decides
-    bool isHaWorker = false;         ///< (facts: event processing, modes)
+    /// The datasource names of the event and index stores, keyed by store name.
+    QMap<QString, HomeValue> stores;
+    /// The name of the event processor's first enabled mode, which is the one in effect.
+    HomeValue processorMode;
+    /// True if the event processor runs as a worker in HA mode (facts: event processing, modes).
+    bool isHaWorker = false;
     bool isClustered = false;
-    /// It finds members in a way that no plan can write: as in a cloud, or by ranges and variables
-    /// in its list (facts: clustering, members).
-    bool hasOwnMembership = false;
+    /// True if the node finds cluster members in a way that a plan cannot express: by a cloud
+    /// scheme, or by address ranges or variables in its member list (facts: clustering, members).
+    bool hasCustomMembership = false;
     HomeNames names;
 
-    /// nullptr if there is none.
-    const DataSource *sourceBy(QString SourceName::*key, const QString &name) const;
+    /// Returns the first datasource whose member `key` equals `name`, or nullptr if there is none.
+    const DataSource *findSource(QString SourceName::*key, const QString &name) const;
+    /// Returns the datasource for a key of `references`, or nullptr if there is none.
     const DataSource *sourceFor(const QString &purpose) const;
-    /// Nothing in it is there if there is none.
+    /// Returns the first mount of a registry path, or an empty Mount if the path is not mounted.
     Mount mountAt(const QString &path) const;
 };
 
-/// The plan's word for the class of a record store, or the class where it has none.
-QString kindOfStore(const QString &implementation);
+/// Returns the plan's name ("database" or "hbase") for a record store's Java class. An unknown
+/// class name is returned unchanged.
+QString recordStoreKind(const QString &implementation);
 
-/// Where it has no names of its own, or some that cannot be followed, they are those of a stock
-/// pack. A file that cannot be read counts as empty: see PackFiles::error().
+/// Reads the configuration of an installation folder or product pack.
+///
+/// Names that are missing or cannot be resolved default to those of the original files. An
+/// unreadable file is treated as empty, so check PackFiles::error() afterwards.
 Home readHome(PackFiles &files, const ProductProfile &profile);
 
 } // namespace das

@@ -33,7 +33,7 @@ void checkFiles(ImportNotes &notes, const HomeReading &home)
                    Text::tr("The server ignores the line."),
                    Text::tr("Add a space after %1").arg(key.text)});
     for (const DataSource &source : home.sources) {
-        const DataSource *first = home.sourceBy(&SourceName::name, source.name);
+        const DataSource *first = home.findSource(&SourceName::name, source.name);
         if (first != &source && first != nullptr)
             notes.add(
                 home, source.place,
@@ -88,7 +88,7 @@ void checkReferences(ImportNotes &notes, const HomeReading &home)
 void checkStores(ImportNotes &notes, const HomeReading &home)
 {
     for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
-        const DataSource *source = home.sourceBy(&SourceName::name, reference.text);
+        const DataSource *source = home.findSource(&SourceName::name, reference.text);
         if (source == nullptr && !notes.isTold(reference.place))
             addNoSource(notes, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
@@ -115,8 +115,8 @@ void checkMount(ImportNotes &notes, const HomeReading &home, const QString &path
                           Text::tr("%1 does not mount %2").arg(home.id, path),
                           Text::tr("It does not share that part of the registry."),
                           Text::tr("Add the mount; `das-setup diff` shows it")});
-    const HomeValue link = mount.configuration.isThere ? mount.configuration : mount.instance;
-    const QString reason = mount.configuration.isThere
+    const HomeValue link = mount.dbConfig.isThere ? mount.dbConfig : mount.instance;
+    const QString reason = mount.dbConfig.isThere
                                ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
                                : Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.");
     if (!mount.dataSource.isThere)
@@ -142,9 +142,10 @@ void checkMounts(ImportNotes &notes, const HomeReading &home)
     }
     // The product looks at it only where an instance has no dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
-    const DataSource *source = home.sourceBy(&SourceName::jndiName, mount.dataSource.text);
-    if (source != nullptr && mount.cacheId.isThere && !mount.hasCacheId && !source->url.isEmpty() &&
-        source->userValue.alias.isEmpty() && withoutUrlPassword(source->url) == source->url)
+    const DataSource *source = home.findSource(&SourceName::jndiName, mount.dataSource.text);
+    if (source != nullptr && mount.cacheId.isThere && !mount.hasExpectedCacheId &&
+        !source->url.isEmpty() && source->userValue.alias.isEmpty() &&
+        withoutUrlPassword(source->url) == source->url)
         notes.add(
             home, mount.cacheId.place,
             {u"import.mount.cache-id"_s,
@@ -163,13 +164,13 @@ void checkHa(ImportNotes &notes)
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
             without.append(&home);
         else if (home.isHaWorker && !isReceiver)
-            notes.add(home, home.mode.place,
+            notes.add(home, home.processorMode.place,
                       {u"import.ha.role"_s,
                        Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
                        Text::tr("It may become active instead of a receiver."),
                        Text::tr("Turn off HA mode there")});
         else if (home.isHaWorker && ++workers > 2)
-            notes.add(home, home.mode.place,
+            notes.add(home, home.processorMode.place,
                       {u"import.ha.many"_s,
                        Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
                        Text::tr("It publishes each event again."),
@@ -181,12 +182,12 @@ void checkHa(ImportNotes &notes)
         return;
     for (const HomeReading *home : std::as_const(without))
         notes.add(
-            *home, home->mode.place,
+            *home, home->processorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
-             home->mode.isThere
+             home->processorMode.isThere
                  ? Text::tr(
                        "The mode \"%1\" is enabled first, so each receiver publishes every event.")
-                       .arg(home->mode.text)
+                       .arg(home->processorMode.text)
                  : Text::tr("No mode is enabled, so each receiver publishes every event."),
              Text::tr("Enable the mode HA, and disable the modes before it")});
 }

@@ -11,7 +11,7 @@ namespace {
 
 bool hasList(const HomeReading &home)
 {
-    return home.at(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasOwnMembership;
+    return home.at(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
 }
 
 /// Two nodes or more of one role that all others know, and know alone, are no mistake.
@@ -109,7 +109,7 @@ void checkList(ImportNotes &notes, const HomeReading &home, const QSet<QString> 
 
 void takeMembers(ImportNotes &notes)
 {
-    const bool isOwn = std::ranges::any_of(notes.homes, &Home::hasOwnMembership) &&
+    const bool isOwn = std::ranges::any_of(notes.homes, &Home::hasCustomMembership) &&
                        isUnanimous(notes.observe(u"clustering.scheme"_s));
     if (isOwn || !notes.quorumMember.isEmpty())
         notes.plan.cluster.membership = Membership::Keep;

@@ -47,7 +47,7 @@ bool hasSparkSettings(const HomeReading &home)
 bool meansHa(const HomeReading &home)
 {
     return home.isHaWorker || home.names.usesStorm ||
-           (home.at("ha.on"_L1).text == "true"_L1 && home.mode.text != "HA"_L1);
+           (home.at("ha.on"_L1).text == "true"_L1 && home.processorMode.text != "HA"_L1);
 }
 
 /// What the configuration of the homes speaks for: HA mode for a receiver, Spark settings for an

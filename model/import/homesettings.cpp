@@ -74,7 +74,7 @@ void takeKinds(ImportNotes &notes)
     take(notes, u"deploymentSync/kind"_s,
          {kSyncWords[sync.text == "true"_L1 ? 0 : 1].word, sync.place});
     if (const HomeValue store = most(u"store.events.hbase"_s); store.isThere)
-        take(notes, u"eventStore/kind"_s, {kindOfStore(store.text), store.place});
+        take(notes, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
     const QString target = most(u"registry.mount.config.target"_s).text;
     if (target != kConfigMount || !usualConfigPath(notes.plan.product).isEmpty())
         notes.plan.registry.configPath = target;
@@ -97,7 +97,8 @@ void takeOfSources(ImportNotes &notes)
     for (const HomeReading &home : std::as_const(notes.homes)) {
         HomeValue isUsed{textOf(false), home.sources.value(0).place};
         for (const DataSource &source : home.sources) {
-            pools[source.name].append({&home, {source.pool.text.trimmed(), source.pool.place}});
+            pools[source.name].append(
+                {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
             if (!source.alias.isEmpty())
                 isUsed = {textOf(true), source.place};
         }
