@@ -9,33 +9,34 @@ namespace das {
 
 namespace {
 
-/// What the product does not read as it was meant (facts: files, datasource files).
-void checkFiles(ImportNotes &notes, const HomeReading &home)
+/// Reports missing files, duplicated elements and datasources (facts: files, datasource files), and
+/// Spark settings that lack a separator.
+void checkFiles(ImportState &state, const HomeReading &home)
 {
     for (const QString &path : home.survey.missing)
-        notes.add(home, {home.path + u'/' + path, 0},
-                  {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
-                   Text::tr("Every pack of %1 contains it.").arg(notes.profile.title),
-                   Text::tr("Copy it from the pack")});
-    for (const auto &[other, line] : home.repeated) {
-        if (!notes.isTold(other.place))
-            notes.add(home, other.place,
-                      {u"import.value.twice"_s,
-                       Text::tr("%1: %2 exists twice").arg(home.id, other.text),
-                       Text::tr("The product uses line %1.").arg(line),
-                       Text::tr("Remove the other one"), Severity::Warning});
+        state.addIssue(home, {home.path + u'/' + path, 0},
+                       {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
+                        Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
+                        Text::tr("Copy it from the pack")});
+    for (const auto &[ignored, usedLine] : home.duplicateElements) {
+        if (!state.isReported(ignored.place))
+            state.addIssue(home, ignored.place,
+                           {u"import.value.twice"_s,
+                            Text::tr("%1: %2 exists twice").arg(home.id, ignored.text),
+                            Text::tr("The product uses line %1.").arg(usedLine),
+                            Text::tr("Remove the other one"), Severity::Warning});
     }
     for (const HomeValue &key :
-         home.roles.testFlag(Role::Analyzer) ? home.glued : QList<HomeValue>())
-        notes.add(home, key.place,
-                  {u"import.spark.blank"_s,
-                   Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
-                   Text::tr("The server ignores the line."),
-                   Text::tr("Add a space after %1").arg(key.text)});
+         home.roles.testFlag(Role::Analyzer) ? home.unseparatedSparkKeys : QList<HomeValue>())
+        state.addIssue(home, key.place,
+                       {u"import.spark.blank"_s,
+                        Text::tr("%1: %2 is not separated from its value").arg(home.id, key.text),
+                        Text::tr("The server ignores the line."),
+                        Text::tr("Add a space after %1").arg(key.text)});
     for (const DataSource &source : home.sources) {
         const DataSource *first = home.findSource(&SourceName::name, source.name);
         if (first != &source && first != nullptr)
-            notes.add(
+            state.addIssue(
                 home, source.place,
                 {u"import.datasource.twice"_s,
                  Text::tr("%1 defines the datasource %2 twice").arg(home.id, source.name),
@@ -46,35 +47,35 @@ void checkFiles(ImportNotes &notes, const HomeReading &home)
     }
 }
 
-/// `what` names a datasource that is not there, or none.
-void addNoSource(ImportNotes &notes, const HomeReading &home, const QString &what,
-                 const HomeValue &name)
+/// Reports that the component `referrer` names no datasource, or one that does not exist.
+void reportMissingSource(ImportState &state, const HomeReading &home, const QString &referrer,
+                         const HomeValue &name)
 {
-    notes.add(home, name.place,
-              name.text.isEmpty()
-                  ? Fault{u"import.datasource.unnamed"_s,
-                          Text::tr("%1: %2 has no datasource").arg(home.id, what),
-                          Text::tr("The element is missing or misspelled."),
-                          Text::tr("Enter a datasource; `das-setup diff` shows where")}
-                  : Fault{u"import.datasource.missing"_s,
-                          Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
-                              .arg(home.id, what, name.text),
-                          Text::tr("It may be in a comment, or have another name."),
-                          Text::tr("Enter an existing datasource")});
+    state.addIssue(home, name.place,
+                   name.text.isEmpty()
+                       ? IssueDraft{u"import.datasource.unnamed"_s,
+                                    Text::tr("%1: %2 has no datasource").arg(home.id, referrer),
+                                    Text::tr("The element is missing or misspelled."),
+                                    Text::tr("Enter a datasource; `das-setup diff` shows where")}
+                       : IssueDraft{u"import.datasource.missing"_s,
+                                    Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
+                                        .arg(home.id, referrer, name.text),
+                                    Text::tr("It may be in a comment, or have another name."),
+                                    Text::tr("Enter an existing datasource")});
 }
 
-void checkReferences(ImportNotes &notes, const HomeReading &home)
+void checkReferences(ImportState &state, const HomeReading &home)
 {
-    const DataSource *own = home.sourceFor(kLocalKey);
-    if (own == nullptr)
-        addNoSource(notes, home, Text::tr("its own registry"), home.references[kLocalKey]);
+    const DataSource *localSource = home.sourceFor(kLocalKey);
+    if (localSource == nullptr)
+        reportMissingSource(state, home, Text::tr("its own registry"), home.references[kLocalKey]);
     for (const SharedDatabase &shared : sharedDatabases()) {
         const HomeValue name = home.references.value(shared.key);
         const DataSource *source = home.sourceFor(shared.key);
         if (source == nullptr && home.references.contains(shared.key))
-            addNoSource(notes, home, Text::tr(shared.owner), name);
-        else if (source != nullptr && source == own)
-            notes.add(
+            reportMissingSource(state, home, Text::tr(shared.owner), name);
+        else if (source != nullptr && source == localSource)
+            state.addIssue(
                 home, name.place,
                 {u"import.database.local"_s,
                  Text::tr("%1 keeps %2 in its own database").arg(home.id, Text::tr(shared.owner)),
@@ -83,70 +84,74 @@ void checkReferences(ImportNotes &notes, const HomeReading &home)
     }
 }
 
-/// A datasource alone does nothing: analytics-config.xml has to name it (facts: event store,
-/// stores).
-void checkStores(ImportNotes &notes, const HomeReading &home)
+/// Reports event stores without a usable datasource, and unused HBase datasources. A datasource has
+/// no effect unless analytics-config.xml names it (facts: event store, stores).
+void checkStores(ImportState &state, const HomeReading &home)
 {
     for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
         const DataSource *source = home.findSource(&SourceName::name, reference.text);
-        if (source == nullptr && !notes.isTold(reference.place))
-            addNoSource(notes, home, store, reference);
+        if (source == nullptr && !state.isReported(reference.place))
+            reportMissingSource(state, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
-                 !notes.isTold(source->urlValue.place))
-            notes.add(home, source->urlValue.place, embeddedFault(home, source->name, true));
+                 !state.isReported(source->urlValue.place))
+            state.addIssue(home, source->urlValue.place,
+                           embeddedDatabaseIssue(home, source->name, true));
     }
     for (const DataSource &source : home.sources) {
         if (source.type == "HBASE"_L1 &&
             std::ranges::count(home.stores, source.name, &HomeValue::text) == 0)
-            notes.add(home, source.place,
-                      {u"import.datasource.unused"_s,
-                       Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
-                       Text::tr("The events do not go to HBase."),
-                       Text::tr("Enter it in analytics-config.xml, or remove it")});
+            state.addIssue(
+                home, source.place,
+                {u"import.datasource.unused"_s,
+                 Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
+                 Text::tr("The events do not go to HBase."),
+                 Text::tr("Enter it in analytics-config.xml, or remove it")});
     }
 }
 
-void checkMount(ImportNotes &notes, const HomeReading &home, const QString &path)
+void checkMount(ImportState &state, const HomeReading &home, const QString &path)
 {
     const Mount mount = home.mountAt(path);
     if (!mount.path.isThere)
-        return notes.add(home, home.at(u"registry.mount."_s + path.section(u'/', -1)).place,
-                         {u"import.mount.missing"_s,
-                          Text::tr("%1 does not mount %2").arg(home.id, path),
-                          Text::tr("It does not share that part of the registry."),
-                          Text::tr("Add the mount; `das-setup diff` shows it")});
-    const HomeValue link = mount.dbConfig.isThere ? mount.dbConfig : mount.instance;
+        return state.addIssue(
+            home, home.valueFor(u"registry.mount."_s + path.section(u'/', -1)).place,
+            {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
+             Text::tr("It does not share that part of the registry."),
+             Text::tr("Add the mount; `das-setup diff` shows it")});
+    const HomeValue brokenReference = mount.dbConfig.isThere ? mount.dbConfig : mount.instance;
     const QString reason = mount.dbConfig.isThere
                                ? Text::tr("The dbConfig \"%1\" with a dataSource is missing.")
                                : Text::tr("The remoteInstance \"%1\" with a dbConfig is missing.");
     if (!mount.dataSource.isThere)
-        notes.add(home, link.place,
-                  {u"import.mount.broken"_s,
-                   Text::tr("%1: the mount of %2 has no database").arg(home.id, path),
-                   reason.arg(link.text),
-                   Text::tr("Use the same name for both. Data in the local registry stays there")});
+        state.addIssue(
+            home, brokenReference.place,
+            {u"import.mount.broken"_s,
+             Text::tr("%1: the mount of %2 has no database").arg(home.id, path),
+             reason.arg(brokenReference.text),
+             Text::tr("Use the same name for both. Data in the local registry stays there")});
 }
 
-void checkMounts(ImportNotes &notes, const HomeReading &home)
+void checkMounts(ImportState &state, const HomeReading &home)
 {
-    checkMount(notes, home, kGovernanceMount);
-    checkMount(notes, home, kConfigMount);
-    for (const Mount &mount : home.mounts) { // (facts: registry, duplicates)
+    checkMount(state, home, kGovernanceMount);
+    checkMount(state, home, kConfigMount);
+    // A path that is mounted twice stops the registry from starting (facts: registry, duplicates).
+    for (const Mount &mount : home.mounts) {
         if (const Place first = home.mountAt(mount.path.text).path.place; first != mount.path.place)
-            notes.add(home, mount.path.place,
-                      {u"import.mount.twice"_s,
-                       Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
-                       Text::tr("The first is in line %1. The registry then does not start.")
-                           .arg(first.line),
-                       Text::tr("Remove one of the two")});
+            state.addIssue(home, mount.path.place,
+                           {u"import.mount.twice"_s,
+                            Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
+                            Text::tr("The first is in line %1. The registry then does not start.")
+                                .arg(first.line),
+                            Text::tr("Remove one of the two")});
     }
-    // The product looks at it only where an instance has no dbConfig (facts: registry, cacheid).
+    // The product uses the cacheId only if an instance has no dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
     const DataSource *source = home.findSource(&SourceName::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.isThere && !mount.hasExpectedCacheId &&
         !source->url.isEmpty() && source->userValue.alias.isEmpty() &&
         withoutUrlPassword(source->url) == source->url)
-        notes.add(
+        state.addIssue(
             home, mount.cacheId.place,
             {u"import.mount.cache-id"_s,
              Text::tr("%1: the cacheId is not the user and URL of %2").arg(home.id, source->name),
@@ -154,34 +159,35 @@ void checkMounts(ImportNotes &notes, const HomeReading &home)
              Severity::Hint});
 }
 
-/// HA mode belongs on two receivers, and nowhere else (facts: event processing, two receivers).
-void checkHa(ImportNotes &notes)
+/// Reports nodes whose HA mode does not fit their role. HA mode must be enabled on two receivers
+/// and on no other node (facts: event processing, two receivers).
+void checkHaMode(ImportState &state)
 {
-    QList<const HomeReading *> without;
-    qsizetype workers = 0;
-    for (const HomeReading &home : std::as_const(notes.homes)) {
+    QList<const HomeReading *> receiversWithoutHa;
+    qsizetype haWorkerCount = 0;
+    for (const HomeReading &home : std::as_const(state.homes)) {
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver && home.rolesAreKnown)
-            without.append(&home);
+            receiversWithoutHa.append(&home);
         else if (home.isHaWorker && !isReceiver)
-            notes.add(home, home.processorMode.place,
-                      {u"import.ha.role"_s,
-                       Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
-                       Text::tr("It may become active instead of a receiver."),
-                       Text::tr("Turn off HA mode there")});
-        else if (home.isHaWorker && ++workers > 2)
-            notes.add(home, home.processorMode.place,
-                      {u"import.ha.many"_s,
-                       Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
-                       Text::tr("It publishes each event again."),
-                       Text::tr("Turn off HA mode there")});
+            state.addIssue(home, home.processorMode.place,
+                           {u"import.ha.role"_s,
+                            Text::tr("%1 runs in HA mode, but is not a receiver").arg(home.id),
+                            Text::tr("It may become active instead of a receiver."),
+                            Text::tr("Turn off HA mode there")});
+        else if (home.isHaWorker && ++haWorkerCount > 2)
+            state.addIssue(home, home.processorMode.place,
+                           {u"import.ha.many"_s,
+                            Text::tr("%1 runs in HA mode, like two other receivers").arg(home.id),
+                            Text::tr("It publishes each event again."),
+                            Text::tr("Turn off HA mode there")});
     }
     const auto isOnStorm = [](const HomeReading *home) { return home->names.usesStorm; };
-    if ((workers == 0 && std::ranges::all_of(without, isOnStorm)) || workers >= 2 ||
-        notes.plan.nodesWith(Role::Receiver).size() < 2)
+    if ((haWorkerCount == 0 && std::ranges::all_of(receiversWithoutHa, isOnStorm)) ||
+        haWorkerCount >= 2 || state.plan.nodesWith(Role::Receiver).size() < 2)
         return;
-    for (const HomeReading *home : std::as_const(without))
-        notes.add(
+    for (const HomeReading *home : std::as_const(receiversWithoutHa))
+        state.addIssue(
             *home, home->processorMode.place,
             {u"import.ha.off"_s, Text::tr("%1 is a receiver without HA mode").arg(home->id),
              home->processorMode.isThere
@@ -194,7 +200,7 @@ void checkHa(ImportNotes &notes)
 
 } // namespace
 
-Fault embeddedFault(const HomeReading &home, const QString &source, bool isShared)
+IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source, bool isShared)
 {
     return {
         isShared ? u"import.database.embedded"_s : u"import.database.own-file"_s,
@@ -204,16 +210,16 @@ Fault embeddedFault(const HomeReading &home, const QString &source, bool isShare
         Text::tr("Use a database on the server"), isShared ? Severity::Error : Severity::Warning};
 }
 
-void checkHomes(ImportNotes &notes)
+void checkHomes(ImportState &state)
 {
-    checkHa(notes);
-    for (const HomeReading &home : std::as_const(notes.homes)) {
-        checkReferences(notes, home);
-        checkStores(notes, home);
-        checkMounts(notes, home);
-        checkFiles(notes, home);
+    checkHaMode(state);
+    for (const HomeReading &home : std::as_const(state.homes)) {
+        checkReferences(state, home);
+        checkStores(state, home);
+        checkMounts(state, home);
+        checkFiles(state, home);
         if (!home.rolesAreKnown)
-            notes.add(
+            state.addIssue(
                 home, {home.path, 0},
                 {u"import.roles.unknown"_s,
                  Text::tr("The roles of %1 are only in its start command. DAS Setup assumes %2")
@@ -221,9 +227,9 @@ void checkHomes(ImportNotes &notes)
                  Text::tr("A node that starts without options has all roles."),
                  Text::tr("Correct the roles in the plan"), Severity::Warning});
         if (home.snapshot != nullptr && !home.snapshot->isRunning)
-            notes.add(home, {home.snapshot->host + u':' + home.path, 0},
-                      {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
-                       QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
+            state.addIssue(home, {home.snapshot->host + u':' + home.path, 0},
+                           {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
+                            QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
     }
 }
 

@@ -9,61 +9,71 @@ namespace das {
 
 namespace {
 
-bool hasList(const HomeReading &home)
+bool usesMemberList(const HomeReading &home)
 {
-    return home.at(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
+    return home.valueFor(u"clustering.scheme"_s).text == "wka"_L1 && !home.hasCustomMembership;
 }
 
-/// Two nodes or more of one role that all others know, and know alone, are no mistake.
-bool areWellKnown(Role role, const ImportNotes &notes)
+/// Returns true if every member list names exactly the nodes with `role`, and at least two but not
+/// all nodes have that role. Such a configuration is deliberate and valid.
+bool areWellKnown(Role role, const ImportState &state)
 {
     const auto hasRole = [role](const HomeReading &home) { return home.roles.testFlag(role); };
-    const auto listsThem = [&](const HomeReading &home) {
-        return hasList(home) && std::ranges::all_of(notes.homes, [&](const HomeReading &other) {
-                   return &other == &home || home.lists(other.endpoint) == hasRole(other);
+    const auto listsExactlyRole = [&](const HomeReading &home) {
+        return usesMemberList(home) &&
+               std::ranges::all_of(state.homes, [&](const HomeReading &other) {
+                   return &other == &home || home.listsMember(other.endpoint) == hasRole(other);
                });
     };
-    const auto count = std::ranges::count_if(notes.homes, hasRole);
-    return count >= 2 && count < notes.homes.size() && std::ranges::all_of(notes.homes, listsThem);
+    const auto count = std::ranges::count_if(state.homes, hasRole);
+    return count >= 2 && count < state.homes.size() &&
+           std::ranges::all_of(state.homes, listsExactlyRole);
 }
 
-/// A node that the others list under another address than it announces is one fault. The plan gets
-/// the listed address where the node's other files have that too; else the node may have moved.
-void findWrongAddress(ImportNotes &notes, QSet<QString> &known)
+/// Reports a single issue if one node announces a different address than the others list for it.
+/// The plan takes the listed address only if the node announces a loopback address or its other
+/// settings confirm the listed one, because the node may also have moved.
+void checkAnnouncedAddress(ImportState &state, QSet<QString> &knownEndpoints)
 {
-    QSet<QString> all;
-    for (const HomeReading &home : std::as_const(notes.homes))
-        all += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
-    const QSet<QString> unknown = all - known;
-    const QString listed = unknown.size() == 1 ? *unknown.cbegin() : QString();
-    const QString host = hostOf(listed);
-    const auto isMeant = [&](const HomeReading &home) { // by HA mode, not by its own address
-        return home.names.address != host && home.at(u"ha.eventSync"_s).text == host;
+    QSet<QString> listedEndpoints;
+    for (const HomeReading &home : std::as_const(state.homes))
+        listedEndpoints += QSet(home.names.members.keyBegin(), home.names.members.keyEnd());
+    const QSet<QString> unknown = listedEndpoints - knownEndpoints;
+    const QString listedEndpoint = unknown.size() == 1 ? *unknown.cbegin() : QString();
+    const QString host = hostOf(listedEndpoint);
+    // The node's HA settings name the listed host, although it announces another address.
+    const auto haUsesListedHost = [&](const HomeReading &home) {
+        return home.names.address != host && home.valueFor(u"ha.eventSync"_s).text == host;
     };
     const auto isUnlisted = [&](const HomeReading &home) {
-        return isIpv4(home.names.address) && (!all.contains(home.endpoint) || isMeant(home));
+        return isIpv4(home.names.address) &&
+               (!listedEndpoints.contains(home.endpoint) || haUsesListedHost(home));
     };
-    const auto listsIt = [&listed](const HomeReading &home) { return home.lists(listed); };
-    if (!isIpv4(host) || isLoopback(host) || std::ranges::count_if(notes.homes, isUnlisted) != 1 ||
-        std::ranges::count_if(notes.homes, listsIt) < 2)
+    const auto listsUnknownEndpoint = [&listedEndpoint](const HomeReading &home) {
+        return home.listsMember(listedEndpoint);
+    };
+    if (!isIpv4(host) || isLoopback(host) || std::ranges::count_if(state.homes, isUnlisted) != 1 ||
+        std::ranges::count_if(state.homes, listsUnknownEndpoint) < 2)
         return;
-    HomeReading &home = *std::ranges::find_if(notes.homes, isUnlisted);
-    NodePlan &node = notes.plan.nodes[home.index];
-    notes.add(
-        home, home.at(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
+    HomeReading &home = *std::ranges::find_if(state.homes, isUnlisted);
+    NodePlan &node = state.plan.nodes[home.nodeIndex];
+    state.addIssue(
+        home, home.valueFor(node.ip == host ? u"clustering.port"_s : u"clustering.host"_s).place,
         {isLoopback(node.ip) ? u"node.ip.loopback"_s : u"import.member.address"_s,
-         Text::tr("%1 announces %2, but is listed as %3").arg(home.id, node.endpoint(), listed),
+         Text::tr("%1 announces %2, but is listed as %3")
+             .arg(home.id, node.endpoint(), listedEndpoint),
          Text::tr("The other nodes connect to this address."),
          Text::tr("Correct this line, or the member lists")});
-    known.insert(home.endpoint = listed);
-    if (isLoopback(node.ip) || listsIt(home) || isMeant(home)) {
+    knownEndpoints.insert(home.endpoint = listedEndpoint);
+    if (isLoopback(node.ip) || listsUnknownEndpoint(home) || haUsesListedHost(home)) {
         node.ip = host;
-        node.port = listed.section(u':', -1).toInt();
+        node.port = listedEndpoint.section(u':', -1).toInt();
     }
 }
 
-/// The stock list has a loopback address.
-Fault unknownMember(const QString &id, const QString &endpoint)
+/// Returns the issue for a listed member that is not an imported node. A loopback address gets its
+/// own message, because the original member list contains one.
+IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 {
     if (isLoopback(hostOf(endpoint)))
         return {u"import.member.loopback"_s,
@@ -76,55 +86,59 @@ Fault unknownMember(const QString &id, const QString &endpoint)
             Text::tr("Import its installation folder too, or remove the member")};
 }
 
-void checkList(ImportNotes &notes, const HomeReading &home, const QSet<QString> &known)
+void checkMemberList(ImportState &state, const HomeReading &home,
+                     const QSet<QString> &knownEndpoints)
 {
-    const Place list = home.at(u"clustering.members"_s).place;
+    const Place listPlace = home.valueFor(u"clustering.members"_s).place;
     QStringList unknown = home.names.members.keys();
-    unknown.removeIf([&known](const QString &member) { return known.contains(member); });
+    unknown.removeIf(
+        [&knownEndpoints](const QString &member) { return knownEndpoints.contains(member); });
     unknown.sort();
     for (const QString &member : std::as_const(unknown))
-        notes.add(home, {list.file, home.names.members[member]}, unknownMember(home.id, member));
-    const std::optional<Role> only = notes.plan.cluster.wellKnownMembers;
+        state.addIssue(home, {listPlace.file, home.names.members[member]},
+                       unknownMemberIssue(home.id, member));
+    const std::optional<Role> wellKnownRole = state.plan.cluster.wellKnownMembers;
     QList<const HomeReading *> missing;
     bool listsAnother = false;
-    for (const HomeReading &other : std::as_const(notes.homes)) {
-        if (&other == &home || (only && !other.roles.testFlag(*only)))
+    for (const HomeReading &other : std::as_const(state.homes)) {
+        if (&other == &home || (wellKnownRole && !other.roles.testFlag(*wellKnownRole)))
             continue;
-        if (home.lists(other.endpoint))
+        if (home.listsMember(other.endpoint))
             listsAnother = true;
         else
             missing.append(&other);
     }
     for (const HomeReading *other : std::as_const(missing))
-        notes.add(home, list,
-                  {u"import.member.missing"_s,
-                   Text::tr("%1 does not list %2 (%3) as a member")
-                       .arg(home.id, other->id, other->endpoint),
-                   listsAnother ? Text::tr("It finds that node only through others.")
-                                : Text::tr("It lists no other node at all."),
-                   Text::tr("Add the member"), listsAnother ? Severity::Warning : Severity::Error});
+        state.addIssue(home, listPlace,
+                       {u"import.member.missing"_s,
+                        Text::tr("%1 does not list %2 (%3) as a member")
+                            .arg(home.id, other->id, other->endpoint),
+                        listsAnother ? Text::tr("It finds that node only through others.")
+                                     : Text::tr("It lists no other node at all."),
+                        Text::tr("Add the member"),
+                        listsAnother ? Severity::Warning : Severity::Error});
 }
 
 } // namespace
 
-void takeMembers(ImportNotes &notes)
+void importMembers(ImportState &state)
 {
-    const bool isOwn = std::ranges::any_of(notes.homes, &Home::hasCustomMembership) &&
-                       isUnanimous(notes.observe(u"clustering.scheme"_s));
-    if (isOwn || !notes.quorumMember.isEmpty())
-        notes.plan.cluster.membership = Membership::Keep;
-    const auto only =
-        std::ranges::find_if(allRoles(), [&](Role role) { return areWellKnown(role, notes); });
-    if (only != allRoles().end())
-        notes.plan.cluster.wellKnownMembers = *only;
-    QSet<QString> known{notes.quorumMember};
-    for (const HomeReading &home : std::as_const(notes.homes))
-        known.insert(home.endpoint);
-    if (!isOwn)
-        findWrongAddress(notes, known);
-    for (const HomeReading &home : std::as_const(notes.homes)) {
-        if (hasList(home))
-            checkList(notes, home, known);
+    const bool isCustomMembership = std::ranges::any_of(state.homes, &Home::hasCustomMembership) &&
+                                    isUnanimous(state.observe(u"clustering.scheme"_s));
+    if (isCustomMembership || !state.quorumMember.isEmpty())
+        state.plan.cluster.membership = Membership::Keep;
+    const auto wellKnownRole =
+        std::ranges::find_if(allRoles(), [&](Role role) { return areWellKnown(role, state); });
+    if (wellKnownRole != allRoles().end())
+        state.plan.cluster.wellKnownMembers = *wellKnownRole;
+    QSet<QString> knownEndpoints{state.quorumMember};
+    for (const HomeReading &home : std::as_const(state.homes))
+        knownEndpoints.insert(home.endpoint);
+    if (!isCustomMembership)
+        checkAnnouncedAddress(state, knownEndpoints);
+    for (const HomeReading &home : std::as_const(state.homes)) {
+        if (usesMemberList(home))
+            checkMemberList(state, home, knownEndpoints);
     }
 }
 

@@ -6,52 +6,57 @@ namespace das {
 
 namespace {
 
-/// Notes the first element on the way to a place that stands several times.
-void findRepeated(PackFiles &files, const EditTemplate &place, HomeReading &home)
+/// Records the first element along the XML path of `place` that occurs more than once.
+void findDuplicateElements(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
     const XmlPath path = parseXmlPath(place.op.location).value_or(XmlPath());
     const PackElement file{&files.document(place.path, place.kind)};
     for (qsizetype depth = 2; depth <= path.steps.size(); ++depth) {
-        const QString way = XmlPath{path.steps.first(depth), {}}.text();
-        const QList<PackElement> found = file.all(way);
+        const QString partialPath = XmlPath{path.steps.first(depth), {}}.text();
+        const QList<PackElement> found = file.all(partialPath);
         if (found.size() < 2)
             continue;
         const XmlStep &step = path.steps[depth - 1];
-        const Place used = file.value(way).place;
-        const Place other = (used == found.first().place() ? found.last() : found.first()).place();
-        home.repeated.append(
-            {{step.predicates.isEmpty() ? step.name : step.predicates.first().value, other},
-             used.line});
+        const Place usedPlace = file.value(partialPath).place;
+        const Place ignoredPlace =
+            (usedPlace == found.first().place() ? found.last() : found.first()).place();
+        home.duplicateElements.append(
+            {{step.predicates.isEmpty() ? step.name : step.predicates.first().value, ignoredPlace},
+             usedPlace.line});
         return;
     }
 }
 
-void findGlued(PackFiles &files, const EditTemplate &place, HomeReading &home)
+/// Records the lines in which the Spark key of `place` runs into its value without a separator.
+void findUnseparatedSparkKeys(PackFiles &files, const EditTemplate &place, HomeReading &home)
 {
     const PackDocument &file = files.document(place.path, place.kind);
     const QString &key = place.op.location;
     for (const Property &entry : propertiesOf(file.source)) {
         if (entry.key.size() > key.size() && entry.key.startsWith(key) &&
             entry.key[key.size()] != u'.')
-            home.glued.append({key, {file.file, file.lines.at(entry.begin)}});
+            home.unseparatedSparkKeys.append({key, {file.file, file.lines.at(entry.begin)}});
     }
 }
 
 } // namespace
 
-bool HomeReading::ignores(const QString &place) const
+bool HomeReading::ignoresSetting(const QString &editId) const
 {
-    const QString part = place.section(u'.', 0, 0);
-    if (part == "sync"_L1)
-        return place != "sync.enabled"_L1 && at(u"sync.enabled"_s).text != "true"_L1;
-    if (const auto outer = values.constFind(place.section(u'.', 0, -2)); outer != values.cend())
-        return !outer->isThere;
-    return (place == "server.offset"_L1 && names.hasOffsetOption) ||
-           (part == "store"_L1 && !at(place).isThere) || (part == "ha"_L1 && !isHaWorker) ||
-           (part == "spark"_L1 && !roles.testFlag(Role::Analyzer)); // (facts: spark, settings)
+    const QString idPrefix = editId.section(u'.', 0, 0);
+    if (idPrefix == "sync"_L1)
+        return editId != "sync.enabled"_L1 && valueFor(u"sync.enabled"_s).text != "true"_L1;
+    if (const auto enclosingValue = values.constFind(editId.section(u'.', 0, -2));
+        enclosingValue != values.cend())
+        return !enclosingValue->isThere;
+    // Only analyzers read the Spark settings (facts: spark, settings).
+    return (editId == "server.offset"_L1 && names.hasOffsetOption) ||
+           (idPrefix == "store"_L1 && !valueFor(editId).isThere) ||
+           (idPrefix == "ha"_L1 && !isHaWorker) ||
+           (idPrefix == "spark"_L1 && !roles.testFlag(Role::Analyzer));
 }
 
-Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &profile)
+Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile)
 {
     PackFiles files(*opened.pack, profile);
     HomeReading home{readHome(files, profile)};
@@ -64,14 +69,14 @@ Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &pr
         home.values.insert(place.op.id, files.value(place, facts));
         if (!place.op.reason.isEmpty() &&
             (place.path.endsWith("/carbon.xml"_L1) || place.path.endsWith("/axis2.xml"_L1)))
-            findRepeated(files, place, home);
+            findDuplicateElements(files, place, home);
         else if (place.op.value.startsWith("${spark."_L1) && place.kind == DocumentKind::Properties)
-            findGlued(files, place, home);
+            findUnseparatedSparkKeys(files, place, home);
     }
     if (files.error())
         return tl::unexpected(*files.error());
     home.endpoint =
-        u"%1:%2"_s.arg(home.names.address).arg(home.at(u"clustering.port"_s).text.toInt());
+        u"%1:%2"_s.arg(home.names.address).arg(home.valueFor(u"clustering.port"_s).text.toInt());
     home.survey = surveyPack(*opened.pack, profile);
     home.survey.path = opened.path;
     return home;

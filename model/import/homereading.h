@@ -13,37 +13,40 @@ struct RepeatedElement {
     qint64 usedLine = 0; ///< The line of the occurrence that the product uses.
 };
 
-/// What is kept of a home when its files are closed again.
+/// Everything that the import has read from one installation folder.
 struct HomeReading : Home {
-    qsizetype index = 0; ///< of its node in the plan
+    qsizetype nodeIndex = 0; ///< The index of the corresponding node in ClusterPlan::nodes.
     QString id = {};
     QString path = {};
-    QString endpoint = {}; ///< as the others should list it
+    QString endpoint = {}; ///< The "host:port" under which other members should list the node.
     const Snapshot *snapshot = nullptr;
-    QHash<QString, HomeValue> values = {}; ///< at the places of the profile, by their ids
-    QList<HomeValue> glued = {};           ///< keys of Spark's settings without a blank behind them
-    QList<RepeatedElement> repeated = {};
-    std::optional<Roles> toldRoles = {}; ///< by the last deployed plan, the server or its launcher
+    QHash<QString, HomeValue> values = {}; ///< The values found, keyed by the profile's edit ID.
+    /// The Spark keys that are not separated from their values.
+    QList<HomeValue> unseparatedSparkKeys =
+        {}; ///< keys of Spark's settings without a blank behind them
+    QList<RepeatedElement> duplicateElements = {};
+    std::optional<Roles> declaredRoles = {};
     Roles roles = {};
-    bool rolesAreKnown = true; ///< else `roles` is what nothing speaks against
+    bool rolesAreKnown = true; ///< False if `roles` was guessed from the configuration.
     PackSurvey survey = {};
 
-    HomeValue at(const QString &place) const { return values.value(place); }
-    QString key() const { return u"nodes/%1"_s.arg(index); }
-    bool lists(const QString &member) const { return names.members.contains(member); }
-    /// Whether it does not read that place, since something else is off or missing.
-    bool ignores(const QString &place) const;
+    /// Returns the value found for the profile edit with this ID.
+    HomeValue valueFor(const QString &editId) const { return values.value(editId); }
+    QString nodeKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
+    bool listsMember(const QString &member) const { return names.members.contains(member); }
+    /// Returns true if the node ignores this setting because its feature is disabled or missing.
+    bool ignoresSetting(const QString &editId) const;
 };
 
-/// What one home says of a value.
+/// The value that one installation folder has for a setting.
 struct Observation {
     const HomeReading *home = nullptr;
     HomeValue value;
 };
 using Observations = QList<Observation>;
 
-/// What is wrong with one home.
-struct Fault {
+/// The texts and severity of an issue, before it is assigned to a node and a file position.
+struct IssueDraft {
     QString id;
     QString message;
     QString detail;
@@ -51,55 +54,68 @@ struct Fault {
     Severity severity = Severity::Error;
 };
 
-/// What all steps of the import add to.
-struct ImportNotes : ImportedCluster {
+/// The working state that all steps of the import read and extend.
+struct ImportState : ImportedCluster {
     const ProductProfile &profile;
-    QList<HomeReading> homes = {};          ///< once they have roles, without the stock ones
-    QMap<QString, Place> places = {};       ///< of the plan's values, by their keys
-    QHash<QStringList, qsizetype> causes{}; ///< of disagreements, each with the index of its issue
-    QList<Place> alsoTold = {};             ///< by the issue of another place
-    QString quorumMember = {};              ///< endpoint of a member that is not a node of the plan
+    /// The installation folders. Unconfigured ones are removed after roles have been assigned.
+    QList<HomeReading> homes = {};
+    /// The file and line from which each plan value was read, keyed by its key in the plan.
+    QMap<QString, Place> places = {};
+    /// The index in `issues` of each reported mismatch, keyed by the issue ID, the found value, the
+    /// majority value and the node ID.
+    QHash<QStringList, qsizetype> issueIndexByMismatch{};
+    /// The file positions that are mentioned in the issue of another position.
+    QList<Place> mergedPlaces = {};
+    /// The "host:port" of a quorum-only member that is not in the plan, or empty if there is none.
+    QString quorumMember = {};
 
-    void add(const HomeReading &home, const Place &place, const Fault &fault);
-    bool isTold(const Place &place) const;
-    /// What each home says that reads that place of the profile.
-    Observations observe(const QString &place) const;
-    /// What most of them say; each that says something else is an issue `id`. `what`: "the cluster
-    /// domain"; `where`: its key, if the plan has one.
-    HomeValue agreeOn(const Observations &seen, const QString &id, const QString &what,
-                      const QString &where = {});
-    /// Lists each value that is not `usual` among the settings.
-    void list(const QString &what, const Observations &seen, bool isPlanned,
-              const QString &usual = {});
+    /// Adds an issue for a node at the given file position.
+    void addIssue(const HomeReading &home, const Place &place, const IssueDraft &draft);
+    /// Returns true if an issue already mentions this file position.
+    bool isReported(const Place &place) const;
+    /// Returns the value of a setting on each node that uses it, with URL passwords removed.
+    Observations observe(const QString &editId) const;
+    /// Returns the majority value and adds an issue for each node that has a different one.
+    /// `settingName` is a display name such as "the cluster domain". `planKey` is the setting's key
+    /// in the plan, or empty if it has none.
+    HomeValue resolveByMajority(const Observations &observations, const QString &issueId,
+                                const QString &settingName, const QString &planKey = {});
+    /// Adds a row to `settings` for each distinct value that is neither empty nor `defaultValue`.
+    void addToSummary(const QString &settingName, const Observations &observations, bool isPlanned,
+                      const QString &defaultValue = {});
 };
 
-/// The value that is seen most often; of equally many the first.
-HomeValue majorityOf(const Observations &seen);
-/// Whether some are seen, and all say the same.
-bool isUnanimous(const Observations &seen);
-/// `isShared`: other nodes have to read that datasource.
-Fault embeddedFault(const HomeReading &home, const QString &source, bool isShared);
+/// Returns the most frequent value, preferring the first on a tie, or an empty value for no input.
+HomeValue majorityOf(const Observations &observations);
+/// Returns true if there is at least one observation and all observations have the same value.
+bool isUnanimous(const Observations &observations);
+/// Returns the issue for a datasource that uses an embedded H2 database. It is an error if other
+/// nodes must read that database (`isShared`), and a warning otherwise.
+IssueDraft embeddedDatabaseIssue(const HomeReading &home, const QString &source, bool isShared);
 
-// The steps of the import, in their order.
+// The following functions are the steps of the import, in the order in which they run.
 
-/// Reads one home; `index` is left open. Fails on a file that cannot be read.
-Result<HomeReading> readingOf(const OpenedHome &opened, const ProductProfile &profile);
-/// Gives each home the id of its node: the nearest folder name, or that of its host, that tells the
-/// homes apart, else "node1" and so on. Ids are unique, and the same for the same folders.
-void nameNodes(QList<HomeReading> &homes);
-/// Gives each home its roles, and the pattern they make. What a node does stands in its start line,
-/// which no home holds; options, the names of folders and what only some roles need tell most.
+/// Reads one installation folder, without assigning its node ID, index or roles. Fails if a file
+/// cannot be read or parsed.
+Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductProfile &profile);
+/// Assigns a unique node ID to each installation folder. The IDs are the folder names, host names
+/// or parent folder names, whichever are unique first, and otherwise "node1", "node2" and so on.
+void assignNodeIds(QList<HomeReading> &homes);
+/// Assigns roles to each node and returns the resulting deployment pattern.
+///
+/// Roles are set by the start command, which is not stored in the installation folder. They are
+/// therefore inferred from Java options, node IDs and role-specific settings.
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile);
-/// Follows the edits of the profile backwards: each that writes a setting gives it to the plan.
-void takeSettings(ImportNotes &notes);
-/// Makes connections and databases of what most homes say of each purpose.
-void takeDatabases(ImportNotes &notes);
-/// Checks who lists whom, and takes how the nodes find each other.
-void takeMembers(ImportNotes &notes);
-/// What keeps a home from its work and is no difference to the plan.
-void checkHomes(ImportNotes &notes);
-/// Compares the homes with what the plan would write there: a difference at a place with an `issue`
-/// is an error, all else a hint. What is an issue already is not told again.
-void findChanges(ImportNotes &notes);
+/// Fills the plan's settings by reading each value from the place where the profile would write it.
+void importSettings(ImportState &state);
+/// Fills the plan's connections and databases from the datasources that most nodes use.
+void importDatabases(ImportState &state);
+/// Sets the plan's membership settings and reports errors in the nodes' member lists.
+void importMembers(ImportState &state);
+/// Reports configuration errors of individual nodes, such as broken mounts or missing datasources.
+void checkHomes(ImportState &state);
+/// Reports the values that a deployment of the plan would change, unless they are reported already.
+/// A difference is an error if the profile edit has an issue ID, and a hint otherwise.
+void reportPlannedChanges(ImportState &state);
 
 } // namespace das

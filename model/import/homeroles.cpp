@@ -10,21 +10,23 @@ namespace {
 
 const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
-/// What a node id may be made of.
-QString asId(const QString &folder)
+/// Converts a folder or host name into a valid node ID of at most 60 characters.
+QString toNodeId(const QString &folder)
 {
-    static const QRegularExpression notAllowed(u"[^A-Za-z0-9._-]+"_s);
-    static const QRegularExpression notFirst(u"\\A[._-]+"_s);
-    return QString(folder).replace(notAllowed, u"-"_s).remove(notFirst).left(60);
+    static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9._-]+"_s);
+    static const QRegularExpression invalidPrefix(u"\\A[._-]+"_s);
+    return QString(folder).replace(invalidCharacters, u"-"_s).remove(invalidPrefix).left(60);
 }
 
-bool tellApart(const QStringList &names)
+/// Returns true if the names are non-empty and distinct, ignoring case. A single name that starts
+/// with "wso2" is rejected, because it names the product rather than the node.
+bool areUsableNodeIds(const QStringList &names)
 {
     QSet<QString> seen;
     for (const QString &name : names)
         seen.insert(name.toLower());
-    const bool isOfProduct = names.size() == 1 && seen.cbegin()->startsWith("wso2"_L1);
-    return seen.size() == names.size() && !seen.contains(QString()) && !isOfProduct;
+    const bool isProductName = names.size() == 1 && seen.cbegin()->startsWith("wso2"_L1);
+    return seen.size() == names.size() && !seen.contains(QString()) && !isProductName;
 }
 
 std::optional<Roles> rolesByName(const QString &id)
@@ -36,54 +38,64 @@ std::optional<Roles> rolesByName(const QString &id)
     return roles == Roles() ? std::nullopt : std::optional(roles);
 }
 
-/// Whether the Spark settings, which only analyzers read, are not the stock ones.
+/// Returns true if the Spark settings, which only analyzers read, differ from the original files.
 bool hasSparkSettings(const HomeReading &home)
 {
-    const HomeValue count = home.at("spark.masterCount"_L1);
-    return home.at("spark.symbolicLink"_L1).isThere || (count.isThere && count.text != "1"_L1);
+    const HomeValue count = home.valueFor("spark.masterCount"_L1);
+    return home.valueFor("spark.symbolicLink"_L1).isThere ||
+           (count.isThere && count.text != "1"_L1);
 }
 
-/// Also where a mode before it was left on, and counts. On Storm any node may receive.
-bool meansHa(const HomeReading &home)
+/// Returns true if the configuration suggests a receiver: HA mode is enabled, even if an earlier
+/// mode overrides it, or the node uses Storm, where any node may receive events.
+bool looksLikeReceiver(const HomeReading &home)
 {
     return home.isHaWorker || home.names.usesStorm ||
-           (home.at("ha.on"_L1).text == "true"_L1 && home.processorMode.text != "HA"_L1);
+           (home.valueFor("ha.on"_L1).text == "true"_L1 && home.processorMode.text != "HA"_L1);
 }
 
-/// What the configuration of the homes speaks for: HA mode for a receiver, Spark settings for an
-/// analyzer. Where none has Spark settings they say nothing. Without HA mode there is one receiver:
-/// two would publish each event twice.
+/// Guesses unknown roles: HA mode indicates a receiver and Spark settings indicate an analyzer.
+///
+/// If no node has Spark settings, all guessed nodes are analyzers. Without HA mode, only one node
+/// becomes a receiver, because two would publish each event twice.
 void guessRoles(QList<HomeReading> &homes)
 {
-    const bool anySpark = std::ranges::any_of(homes, hasSparkSettings);
+    const bool anyHasSparkSettings = std::ranges::any_of(homes, hasSparkSettings);
     bool hasReceiver = std::ranges::any_of(homes, [](const HomeReading &home) {
-        return meansHa(home) || home.roles.testFlag(Role::Receiver);
+        return looksLikeReceiver(home) || home.roles.testFlag(Role::Receiver);
     });
     for (HomeReading &home : homes) {
         if (home.rolesAreKnown)
             continue;
         home.roles = kAllRoles;
-        home.roles.setFlag(Role::Receiver, meansHa(home) || !std::exchange(hasReceiver, true));
-        home.roles.setFlag(Role::Analyzer, !anySpark || hasSparkSettings(home));
+        home.roles.setFlag(Role::Receiver,
+                           looksLikeReceiver(home) || !std::exchange(hasReceiver, true));
+        home.roles.setFlag(Role::Analyzer, !anyHasSparkSettings || hasSparkSettings(home));
     }
 }
 
-/// Two nodes that nothing tells to be of different kinds: each has what receivers have, or each
-/// has what analyzers have and HA mode was forgotten on one.
-bool isPair(const QList<HomeReading> &homes)
+/// Returns true if the nodes form a minimum HA pair: two nodes without distinct roles that both
+/// have HA mode, or that both have Spark settings and either declared roles or HA mode on one.
+bool isMinimumHaPair(const QList<HomeReading> &homes)
 {
-    const auto isOpen = [](const HomeReading &home) {
-        return home.toldRoles ? home.toldRoles == kAllRoles : !rolesByName(home.id);
+    const auto mayHaveAllRoles = [](const HomeReading &home) {
+        return home.declaredRoles ? home.declaredRoles == kAllRoles : !rolesByName(home.id);
     };
-    const auto workers = std::ranges::count_if(homes, meansHa);
-    const auto isTold = [](const HomeReading &home) { return home.toldRoles.has_value(); };
-    return homes.size() == 2 && std::ranges::all_of(homes, isOpen) &&
-           (workers == 2 || (std::ranges::all_of(homes, hasSparkSettings) &&
-                             (workers == 1 || std::ranges::all_of(homes, isTold))));
+    const auto haNodeCount = std::ranges::count_if(homes, looksLikeReceiver);
+    const auto hasDeclaredRoles = [](const HomeReading &home) {
+        return home.declaredRoles.has_value();
+    };
+    return homes.size() == 2 && std::ranges::all_of(homes, mayHaveAllRoles) &&
+           (haNodeCount == 2 ||
+            (std::ranges::all_of(homes, hasSparkSettings) &&
+             (haNodeCount == 1 || std::ranges::all_of(homes, hasDeclaredRoles))));
 }
 
-/// What the options of a server that runs tell, else those in its launcher. Of two with one name
-/// the last counts; none turns a dashboard off (facts: launcher, role options).
+/// Returns the roles implied by the Java options of the running server, or else of the start
+/// script.
+///
+/// The last occurrence of an option counts, and no option disables the dashboard
+/// (facts: launcher, role options). Returns nullopt for a stopped server without such options.
 std::optional<Roles> rolesByOptions(const HomeReading &home, const ProductProfile &profile)
 {
     const bool isRunning = home.snapshot != nullptr && home.snapshot->isRunning;
@@ -91,7 +103,7 @@ std::optional<Roles> rolesByOptions(const HomeReading &home, const ProductProfil
     for (const EditTemplate &place : profile.places) {
         if (!place.op.id.startsWith("without."_L1))
             continue;
-        QStringList values{home.at(place.op.id).text};
+        QStringList values{home.valueFor(place.op.id).text};
         if (isRunning)
             values =
                 QStringList{QString()} + home.snapshot->options.filter(place.op.location + u'=');
@@ -105,18 +117,20 @@ std::optional<Roles> rolesByOptions(const HomeReading &home, const ProductProfil
 
 } // namespace
 
-void nameNodes(QList<HomeReading> &homes)
+void assignNodeIds(QList<HomeReading> &homes)
 {
-    QList<QStringList> choices(6);
+    QList<QStringList> idCandidates(6);
     for (const HomeReading &home : homes) {
         const QString host = home.snapshot == nullptr ? QString() : home.snapshot->host;
-        const auto folder = [&home](int from) { return home.path.section(u'/', -from, -from); };
+        const auto folder = [&home](int levelFromEnd) {
+            return home.path.section(u'/', -levelFromEnd, -levelFromEnd);
+        };
         QStringList names{folder(1), host.section(u'.', 0, 0), folder(2), folder(3), folder(4)};
-        names.append(u"node%1"_s.arg(choices.first().size() + 1));
+        names.append(u"node%1"_s.arg(idCandidates.first().size() + 1));
         for (qsizetype i = 0; i < names.size(); ++i)
-            choices[i].append(asId(names[i]));
+            idCandidates[i].append(toNodeId(names[i]));
     }
-    const QStringList ids = *std::ranges::find_if(choices, tellApart);
+    const QStringList ids = *std::ranges::find_if(idCandidates, areUsableNodeIds);
     for (qsizetype i = 0; i < homes.size(); ++i)
         homes[i].id = ids[i];
 }
@@ -124,27 +138,29 @@ void nameNodes(QList<HomeReading> &homes)
 Pattern assignRoles(QList<HomeReading> &homes, const ProductProfile &profile)
 {
     for (HomeReading &home : homes)
-        home.toldRoles = home.toldRoles ? home.toldRoles : rolesByOptions(home, profile);
-    if (profile.patterns.contains(Pattern::MinimumHa) && isPair(homes)) {
+        home.declaredRoles =
+            home.declaredRoles ? home.declaredRoles : rolesByOptions(home, profile);
+    if (profile.patterns.contains(Pattern::MinimumHa) && isMinimumHaPair(homes)) {
         for (HomeReading &home : homes)
             home.roles = kAllRoles;
         return Pattern::MinimumHa;
     }
     for (HomeReading &home : homes) {
-        const std::optional<Roles> known = home.toldRoles ? home.toldRoles : rolesByName(home.id);
-        home.rolesAreKnown = known.has_value();
-        home.roles = known.value_or(Roles());
+        const std::optional<Roles> knownRoles =
+            home.declaredRoles ? home.declaredRoles : rolesByName(home.id);
+        home.rolesAreKnown = knownRoles.has_value();
+        home.roles = knownRoles.value_or(Roles());
     }
     guessRoles(homes);
-    // No flag turns dashboards off: where no node is only for them, any serves.
-    Roles all;
+    // No flag disables the dashboard, so the last node gets that role if no other node has it.
+    Roles coveredRoles;
     for (const HomeReading &home : std::as_const(homes))
-        all |= home.roles;
-    if (!all.testFlag(Role::Dashboard) && !homes.isEmpty() && homes.last().toldRoles)
+        coveredRoles |= home.roles;
+    if (!coveredRoles.testFlag(Role::Dashboard) && !homes.isEmpty() && homes.last().declaredRoles)
         homes.last().roles |= Role::Dashboard;
-    const bool isOneEach = std::ranges::all_of(
+    const bool hasOneRolePerNode = std::ranges::all_of(
         homes, [](const HomeReading &home) { return rolesOf(home.roles).size() == 1; });
-    return isOneEach ? Pattern::FullyDistributed : Pattern::Custom;
+    return hasOneRolePerNode ? Pattern::FullyDistributed : Pattern::Custom;
 }
 
 } // namespace das

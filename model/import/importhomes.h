@@ -1,5 +1,10 @@
 #pragma once
 
+/// \file
+/// Builds a plan from the installation folders of an existing cluster.
+///
+/// Call openHomes() and then importHomes(). The callers are the `import` command, the wizard's
+/// start page and the import over SSH in model/rollout.
 #include "pack/packsource.h"
 #include "plan/issue.h"
 #include "profile/productprofile.h"
@@ -9,54 +14,60 @@
 
 namespace das {
 
-/// A home that can be imported.
+/// An installation folder or snapshot that has been opened for import.
 struct OpenedHome {
-    QString path; ///< of the home itself or of its snapshot, absolute
+    QString path; ///< The absolute path of the installation folder or snapshot file.
     std::unique_ptr<PackSource> pack;
 };
 
-/// Homes of one product.
+/// The opened installation folders of a cluster and the product that they all contain.
 struct OpenedHomes {
     const ProductProfile *profile = nullptr;
     std::vector<OpenedHome> homes;
 };
 
-/// Why a folder cannot be imported.
+/// The reason why a folder cannot be imported.
 struct UnsupportedHome {
     Error error;
-    bool isUnsupported = false; ///< it was read, and is no home of this product
-    QStringList candidates;     ///< ids of the products that it may be, where it does not tell
+    /// True if the path is not an acceptable installation folder, and false if reading its files
+    /// failed while the product was being identified.
+    bool isUnsupported = false;
+    /// The IDs of the possible products, if the files do not identify a single one.
+    QStringList candidates;
 };
 
-/// Opens the homes, or snapshots of them, and recognises their product, which must be one and the
-/// same. `product`: the id of that product, for homes that do not tell; may be empty.
+/// Opens installation folders or snapshot files and identifies their product.
+///
+/// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or
+/// is listed twice, or if the product is unknown, unexpected or not the same for all paths.
 tl::expected<OpenedHomes, UnsupportedHome> openHomes(const QStringList &paths,
                                                      const QString &product = {});
 
-/// A setting of the homes, for somebody who wants to know what became of it.
+/// One row of the import summary: a setting that was found, and whether the plan contains it.
 struct HomeSetting {
-    QString name; ///< "the cluster domain"
+    QString name; ///< The translated name of the setting, such as "the cluster domain".
     QString value;
-    QString where;          ///< "all 7", "node1, node2"
-    QString file;           ///< "carbon.xml"
-    bool isPlanned = false; ///< the plan has it; else it stays as it is, whatever is written
+    QString nodes; ///< The nodes that have this value, such as "all 7" or "node1, node2".
+    QString file;  ///< The name of the file that contains the setting, such as "carbon.xml".
+    /// True if the plan contains the setting. Otherwise a deployment leaves it unchanged.
+    bool isPlanned = false;
 
     bool operator==(const HomeSetting &) const = default;
 };
 
-/// What the homes say.
+/// The result of an import: the reconstructed plan, its issues and a summary of the settings.
 struct ImportedCluster {
     ClusterPlan plan;
-    QList<Issue> issues; ///< errors first; validate()'s too, with the places
+    QList<Issue> issues; ///< The issues of the import and of validate(), errors first.
     QList<HomeSetting> settings;
 };
 
-/// Reads configured homes back into a plan. What most of them say is the plan; what disagrees, and
-/// what a node lacks, is an issue with its file and line. No password is read. Fails, naming file
-/// and line, on a file that cannot be read.
+/// Reconstructs a plan from configured installation folders, without importing any password.
 ///
-/// What homes cannot tell is as in a new plan: `source`, `hosts`, where jars came from, and what
-/// the product does not write. Roles that nothing tells are guessed, with a warning.
+/// Each setting gets the value that most nodes have. Differing and missing values become issues
+/// with file and line. Settings that the files do not contain, such as `source`, `hosts` and the
+/// origin of jars, keep their defaults. Unknown roles are guessed and reported with a warning.
+/// Fails, with file and line, if a file cannot be read or parsed.
 Result<ImportedCluster> importHomes(const OpenedHomes &opened);
 
 } // namespace das

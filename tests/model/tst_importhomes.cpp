@@ -344,7 +344,7 @@ private slots:
         QVERIFY_OK(imported);
         QStringList left;
         for (const HomeSetting &setting : imported->settings) {
-            const QStringList words{setting.name, setting.value, setting.where, setting.file};
+            const QStringList words{setting.name, setting.value, setting.nodes, setting.file};
             if (!setting.isPlanned)
                 left.append(words.join(u" | "_s));
         }

@@ -75,7 +75,7 @@ RowsModel<HomeSetting> *ImportIssues::addSettings(const QString &objectName)
 {
     const QList<RowColumn<HomeSetting>> columns{{tr("Setting"), &HomeSetting::name},
                                                 {tr("Value"), &HomeSetting::value},
-                                                {tr("Where"), &HomeSetting::where},
+                                                {tr("Where"), &HomeSetting::nodes},
                                                 {tr("File"), &HomeSetting::file}};
     auto *model = new RowsModel<HomeSetting>(columns, this);
     auto *table = new PlanTable(objectName);
