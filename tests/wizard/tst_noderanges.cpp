@@ -117,10 +117,10 @@ void TestNodeRanges::countsUp_data()
 void TestNodeRanges::countsUp()
 {
     QFETCH(QString, text);
-    QTEST(countedUp(text, 1), "next");
-    QTEST(addressAfter(text, 1), "address");
-    QTEST(folderCountedUp(text, 1), "folder");
-    QCOMPARE(countedUp(text, 0), text);
+    QTEST(incrementedName(text, 1), "next");
+    QTEST(incrementedAddress(text, 1), "address");
+    QTEST(incrementedFolder(text, 1), "folder");
+    QCOMPARE(incrementedName(text, 0), text);
 }
 
 void TestNodeRanges::renames_data()
@@ -149,7 +149,7 @@ void TestNodeRanges::renames()
     QFETCH(QString, text);
     QFETCH(QString, from);
     QFETCH(QString, to);
-    QTEST(renamedFor(text, from, to), "result");
+    QTEST(withNodeIdReplaced(text, from, to), "result");
 }
 
 void TestNodeRanges::choosesPorts()

@@ -89,7 +89,7 @@ private:
 
 void TestNodesPage::insert_adds_a_node_below()
 {
-    table().goTo(model().cell(1, NodeColumn::Address));
+    table().goToCell(model().cell(1, NodeColumn::Address));
     QTest::keyClick(&table(), Qt::Key_Insert);
     QCOMPARE(ids().value(2), u"receiver3"_s);
     QCOMPARE(plan().nodes[2].ip, QString());
@@ -172,7 +172,7 @@ void TestNodesPage::click_on_a_box_toggles_the_selection()
 
 void TestNodesPage::fill_down_is_one_step()
 {
-    table().goTo(model().cell(2, NodeColumn::Address));
+    table().goToCell(model().cell(2, NodeColumn::Address));
     table().selectionModel()->select(
         QItemSelection(model().cell(2, NodeColumn::Address), model().cell(4, NodeColumn::Address)),
         QItemSelectionModel::Select);
@@ -185,7 +185,7 @@ void TestNodesPage::fill_down_is_one_step()
 
 void TestNodesPage::enter_goes_on_with_the_cell_below()
 {
-    table().goTo(model().cell(0, NodeColumn::Address));
+    table().goToCell(model().cell(0, NodeColumn::Address));
     for (const char *address : {"10.0.0.1", "10.0.0.2"}) {
         const int row = table().currentIndex().row();
         typeInto(QLatin1StringView(address));
@@ -197,7 +197,7 @@ void TestNodesPage::enter_goes_on_with_the_cell_below()
 
 void TestNodesPage::number_that_is_too_high_is_a_issue()
 {
-    table().goTo(model().cell(0, NodeColumn::Port));
+    table().goToCell(model().cell(0, NodeColumn::Port));
     typeInto(u"99999"_s);
     QTRY_COMPARE(plan().nodes[0].port, 99999);
     QVERIFY(!m_driver->isNextEnabled());
@@ -258,7 +258,7 @@ void TestNodesPage::columns_of_a_paste_can_be_chosen()
 
 void TestNodesPage::one_value_is_pasted_as_it_would_be_typed()
 {
-    table().goTo(model().cell(5, NodeColumn::Port));
+    table().goToCell(model().cell(5, NodeColumn::Port));
     QApplication::clipboard()->setText(u"4010"_s);
     QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
     QCOMPARE(plan().nodes[5].port, 4010);

@@ -26,12 +26,13 @@ private slots:
     void rowThatDoesNotFit_IsLeftOut();
 
 private:
-    QList<PastedNode> paste(const QString &text, bool changesNodes = true)
+    QList<PastedNode> paste(const QString &text, bool updatesExistingNodes = true)
     {
-        NodePaste paste = readPaste(m_plan, pastedCells(text));
-        paste.changesNodes = paste.changesNodes && changesNodes;
-        const QList<PastedNode> nodes = pastedNodes(m_plan, profileById(m_plan.product), paste);
-        putNodes(m_plan, nodes);
+        NodePaste paste = analysePaste(m_plan, parseClipboardCells(text));
+        paste.updatesExistingNodes = paste.updatesExistingNodes && updatesExistingNodes;
+        const QList<PastedNode> nodes =
+            previewPastedNodes(m_plan, profileById(m_plan.product), paste);
+        applyPastedNodes(m_plan, nodes);
         return nodes;
     }
 
@@ -64,7 +65,7 @@ void TestPastedNodes::splits_data()
 void TestPastedNodes::splits()
 {
     QFETCH(QString, text);
-    QTEST(pastedCells(text), "cells");
+    QTEST(parseClipboardCells(text), "cells");
 }
 
 void TestPastedNodes::tellsColumns_data()
@@ -95,10 +96,10 @@ void TestPastedNodes::tellsColumns_data()
 void TestPastedNodes::tellsColumns()
 {
     QFETCH(const QString, text);
-    QStringList goals;
-    for (const PasteTarget &goal : readPaste(m_plan, pastedCells(text)).goals)
-        goals.append(pasteGoalTitle(goal));
-    QTEST(goals, "goals");
+    QStringList targets;
+    for (const PasteTarget &target : analysePaste(m_plan, parseClipboardCells(text)).targets)
+        targets.append(pasteTargetTitle(target));
+    QTEST(targets, "goals");
 }
 
 void TestPastedNodes::addressesAlone_GoToTheNodesInOrder()
@@ -178,7 +179,7 @@ void TestPastedNodes::rowThatDoesNotFit_IsLeftOut()
     QFETCH(const QString, problem);
     const ClusterPlan before = m_plan;
     const QList<PastedNode> nodes = paste(text);
-    QVERIFY2(nodes.last().problem.contains(problem), qPrintable(nodes.last().problem));
+    QVERIFY2(nodes.last().skipReason.contains(problem), qPrintable(nodes.last().skipReason));
     QCOMPARE(m_plan.nodes.size(), 7);
     QVERIFY(m_plan.nodes[0].ip != u"10.0.0.2"_s);
     if (nodes.size() == 1)

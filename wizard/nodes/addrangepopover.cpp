@@ -162,7 +162,7 @@ void AddRangePopover::refresh()
     const QString problem = problems.isEmpty() ? mismatch(request) : problems.first();
     m_nodes.clear();
     if (problem.isEmpty())
-        m_nodes = nodesOfRange(m_session.plan(), m_session.profile(), request);
+        m_nodes = createNodesForRange(m_session.plan(), m_session.profile(), request);
     showNodes();
     say(problem);
     const auto count = static_cast<int>(m_nodes.size());

@@ -18,73 +18,78 @@ NodeActions::NodeActions(PlanSession &session, NodeTableModel &model, NodeTable 
       m_session(session),
       m_model(model),
       m_table(table),
-      m_add(action(tr("&Add node"), u"add"_s, u"addNode"_s, Qt::Key_Insert,
-                   [this] { addNodeBelow(); })),
-      m_addByRange(new QAction(icon(u"range"_s), tr("Add by &range..."), this)),
-      m_duplicate(action(tr("Duplicate the selected nodes"), u"duplicate"_s, u"duplicateNodes"_s,
-                         QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_D),
-                         [this] { duplicateSelected(); })),
-      m_remove(action(tr("Remove the selected nodes"), u"remove"_s, u"removeNodes"_s,
-                      Qt::Key_Delete, [this] { removeSelected(); })),
-      m_moveUp(action(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
-                      QKeyCombination(Qt::AltModifier, Qt::Key_Up), [this] { shiftSelected(-1); })),
-      m_moveDown(action(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
-                        QKeyCombination(Qt::AltModifier, Qt::Key_Down),
-                        [this] { shiftSelected(1); })),
-      m_fill(action(tr("Fill series"), u"fill"_s, u"fillDown"_s,
-                    QKeyCombination(Qt::ControlModifier, Qt::Key_D), [this] { fillDown(false); })),
-      m_paste(action(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
-                     [this] { paste(); }))
+      m_addNodeAction(createAction(tr("&Add node"), u"add"_s, u"addNode"_s, Qt::Key_Insert,
+                                   [this] { addNodeBelow(); })),
+      m_addByRangeAction(new QAction(icon(u"range"_s), tr("Add by &range..."), this)),
+      m_duplicateAction(
+          createAction(tr("Duplicate the selected nodes"), u"duplicate"_s, u"duplicateNodes"_s,
+                       QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_D),
+                       [this] { duplicateSelected(); })),
+      m_removeAction(createAction(tr("Remove the selected nodes"), u"remove"_s, u"removeNodes"_s,
+                                  Qt::Key_Delete, [this] { removeSelected(); })),
+      m_moveUpAction(createAction(tr("Move up"), u"up"_s, u"moveNodesUp"_s,
+                                  QKeyCombination(Qt::AltModifier, Qt::Key_Up),
+                                  [this] { moveSelected(-1); })),
+      m_moveDownAction(createAction(tr("Move down"), u"down"_s, u"moveNodesDown"_s,
+                                    QKeyCombination(Qt::AltModifier, Qt::Key_Down),
+                                    [this] { moveSelected(1); })),
+      m_fillAction(createAction(tr("Fill series"), u"fill"_s, u"fillDown"_s,
+                                QKeyCombination(Qt::ControlModifier, Qt::Key_D),
+                                [this] { fillDown(false); })),
+      m_pasteAction(createAction(tr("Paste rows"), u"paste"_s, u"pasteRows"_s, QKeySequence::Paste,
+                                 [this] { paste(); }))
 {
-    m_addByRange->setObjectName(u"addByRange"_s);
-    // A tool button would leave the mnemonic and the ellipsis out.
-    for (QAction *named : {m_add, m_addByRange})
-        named->setIconText(named->text());
-    action(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
-           [this] { copy(); });
-    connect(table.cells(), &NodeDelegate::typed, this, &NodeActions::setTyped);
-    connect(table.cells(), &NodeDelegate::toggled, this, &NodeActions::toggle);
+    m_addByRangeAction->setObjectName(u"addByRange"_s);
+    // By default, a tool button strips the mnemonic and the ellipsis from the action's text.
+    for (QAction *textAction : {m_addNodeAction, m_addByRangeAction})
+        textAction->setIconText(textAction->text());
+    createAction(tr("Copy the selected cells"), u"copy"_s, u"copyCells"_s, QKeySequence::Copy,
+                 [this] { copy(); });
+    connect(table.nodeDelegate(), &NodeDelegate::textEdited, this, &NodeActions::applyTypedText);
+    connect(table.nodeDelegate(), &NodeDelegate::roleToggled, this, &NodeActions::toggleRole);
     connect(&table, &NodeTable::rowDragged, this, &NodeActions::moveRow);
     connect(table.selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &NodeActions::refresh);
-    refresh();
+            &NodeActions::updateEnabledState);
+    updateEnabledState();
 }
 
-QAction *NodeActions::action(const QString &text, const QString &iconName, const QString &name,
-                             const QKeySequence &keys, const std::function<void()> &act)
+QAction *NodeActions::createAction(const QString &text, const QString &iconName,
+                                   const QString &objectName, const QKeySequence &shortcut,
+                                   const std::function<void()> &handler)
 {
-    auto *made = new QAction(icon(iconName), text, this);
-    made->setObjectName(name);
-    made->setShortcut(keys);
-    // The keys belong to the table: in a field they mean something else.
-    made->setShortcutContext(Qt::WidgetShortcut);
-    const QString plain = withoutShortcut(text);
-    made->setToolTip(u"%1 (%2)"_s.arg(plain, keys.toString(QKeySequence::NativeText)));
-    m_table.addAction(made);
-    connect(made, &QAction::triggered, this, act);
-    return made;
+    auto *action = new QAction(icon(iconName), text, this);
+    action->setObjectName(objectName);
+    action->setShortcut(shortcut);
+    // The shortcuts apply only to the table, because the same keys edit text in a line edit.
+    action->setShortcutContext(Qt::WidgetShortcut);
+    const QString plainText = withoutShortcut(text);
+    action->setToolTip(u"%1 (%2)"_s.arg(plainText, shortcut.toString(QKeySequence::NativeText)));
+    m_table.addAction(action);
+    connect(action, &QAction::triggered, this, handler);
+    return action;
 }
 
-void NodeActions::refresh()
+void NodeActions::updateEnabledState()
 {
     const QList<int> rows = m_table.selectedRows();
     const auto count = static_cast<int>(rows.size());
-    m_duplicate->setEnabled(count > 0);
-    m_remove->setEnabled(count > 0);
-    m_moveUp->setEnabled(count > 0 && rows.last() >= count);
-    m_moveDown->setEnabled(count > 0 && rows.first() < m_model.rowCount() - count);
-    m_fill->setEnabled(count > 1);
+    m_duplicateAction->setEnabled(count > 0);
+    m_removeAction->setEnabled(count > 0);
+    m_moveUpAction->setEnabled(count > 0 && rows.last() >= count);
+    m_moveDownAction->setEnabled(count > 0 && rows.first() < m_model.rowCount() - count);
+    m_fillAction->setEnabled(count > 1);
 }
 
 void NodeActions::addNodeBelow()
 {
     const QList<int> rows = m_table.selectedRows();
-    const int below = rows.isEmpty() ? -1 : rows.last();
-    int added = -1;
-    m_session.update(tr("add node"),
-                     [&](ClusterPlan &plan) { added = addNode(plan, m_session.profile(), below); });
+    const int anchorRow = rows.isEmpty() ? -1 : rows.last();
+    int addedRow = -1;
+    m_session.update(tr("add node"), [&](ClusterPlan &plan) {
+        addedRow = addNode(plan, m_session.profile(), anchorRow);
+    });
     m_table.setFocus(Qt::OtherFocusReason);
-    m_table.goTo(m_model.cell(added, NodeColumn::Address));
+    m_table.goToCell(m_model.cell(addedRow, NodeColumn::Address));
 }
 
 void NodeActions::addNodes(const QList<NodePlan> &nodes)
@@ -105,11 +110,11 @@ void NodeActions::duplicateSelected()
 {
     const QList<int> rows = m_table.selectedRows();
     const auto count = static_cast<int>(rows.size());
-    QList<int> added;
+    QList<int> addedRows;
     m_session.update(tr("duplicate %n nodes", nullptr, count), [&](ClusterPlan &plan) {
-        added = duplicateRows(plan, m_session.profile(), rows);
+        addedRows = duplicateRows(plan, m_session.profile(), rows);
     });
-    m_table.selectRows(added);
+    m_table.selectRows(addedRows);
 }
 
 void NodeActions::removeSelected()
@@ -123,10 +128,10 @@ void NodeActions::removeSelected()
                      [&rows](ClusterPlan &plan) { removeRows(plan, rows); });
     if (m_model.rowCount() > 0)
         m_table.selectRows({std::min(rows.first(), m_model.rowCount() - 1)});
-    refresh();
+    updateEnabledState();
 }
 
-void NodeActions::shiftSelected(int step)
+void NodeActions::moveSelected(int direction)
 {
     const QList<int> rows = m_table.selectedRows();
     if (rows.isEmpty())
@@ -134,10 +139,10 @@ void NodeActions::shiftSelected(int step)
     const auto count = static_cast<int>(rows.size());
     m_session.update(count == 1 ? tr("move %1").arg(m_session.plan().nodes[rows.first()].id)
                                 : tr("move %n nodes", nullptr, count),
-                     [&](ClusterPlan &plan) { shiftRows(plan, rows, step); });
-    // The selection went along.
+                     [&](ClusterPlan &plan) { shiftRows(plan, rows, direction); });
+    // The selection has moved with the rows, so scroll to keep it visible.
     m_table.scrollTo(m_table.currentIndex());
-    refresh();
+    updateEnabledState();
 }
 
 void NodeActions::moveRow(int from, int to)
@@ -158,22 +163,23 @@ void NodeActions::fillDown(bool copyOnly)
 
 void NodeActions::paste()
 {
-    const QList<QStringList> cells = pastedCells(QApplication::clipboard()->text());
+    const QList<QStringList> cells = parseClipboardCells(QApplication::clipboard()->text());
     const bool isOneValue = cells.size() == 1 && cells.first().size() == 1;
-    NodePlan trial;
+    NodePlan scratchNode;
     if (isOneValue && m_table.currentIndex().isValid() &&
-        !setCellText(trial, m_table.currentColumn(), cells.first().first()))
-        setTyped(m_table.currentIndex().row(), m_table.currentColumn(), cells.first().first());
+        !setCellText(scratchNode, m_table.currentColumn(), cells.first().first()))
+        applyTypedText(m_table.currentIndex().row(), m_table.currentColumn(),
+                       cells.first().first());
     else if (!cells.isEmpty())
         emit rowsPasted(cells);
 }
 
-void NodeActions::putNodes(const QList<PastedNode> &nodes)
+void NodeActions::applyPastedNodes(const QList<PastedNode> &nodes)
 {
     m_table.setFocus(Qt::OtherFocusReason);
     QList<int> rows;
     m_session.update(tr("paste %n rows", nullptr, static_cast<int>(nodes.size())),
-                     [&](ClusterPlan &plan) { rows = das::putNodes(plan, nodes); });
+                     [&](ClusterPlan &plan) { rows = das::applyPastedNodes(plan, nodes); });
     m_table.selectRows(rows);
 }
 
@@ -183,30 +189,31 @@ void NodeActions::copy()
         QApplication::clipboard()->setText(text);
 }
 
-void NodeActions::setTyped(int row, NodeColumn column, const QString &text)
+void NodeActions::applyTypedText(int row, NodeColumn column, const QString &text)
 {
-    const QList<int> rows = rowsWith(row);
-    m_session.update(changeOf(rows),
+    const QList<int> rows = affectedRows(row);
+    m_session.update(undoTextFor(rows),
                      [&](ClusterPlan &plan) { setCells(plan, rows, column, text); });
 }
 
-void NodeActions::toggle(int row, NodeColumn column)
+void NodeActions::toggleRole(int row, NodeColumn column)
 {
     const std::optional<Role> role = roleOf(column);
     if (!role)
         return;
-    const QList<int> rows = rowsWith(row);
-    const bool on = !m_session.plan().nodes[row].roles.testFlag(*role);
-    m_session.update(changeOf(rows), [&](ClusterPlan &plan) { setRole(plan, rows, *role, on); });
+    const QList<int> rows = affectedRows(row);
+    const bool hasRole = !m_session.plan().nodes[row].roles.testFlag(*role);
+    m_session.update(undoTextFor(rows),
+                     [&](ClusterPlan &plan) { setRole(plan, rows, *role, hasRole); });
 }
 
-QList<int> NodeActions::rowsWith(int row) const
+QList<int> NodeActions::affectedRows(int row) const
 {
     const QList<int> rows = m_table.selectedRows();
     return rows.contains(row) ? rows : QList<int>{row};
 }
 
-QString NodeActions::changeOf(const QList<int> &rows) const
+QString NodeActions::undoTextFor(const QList<int> &rows) const
 {
     return rows.size() == 1 ? tr("change of %1").arg(m_session.plan().nodes[rows.first()].id)
                             : tr("change of %n nodes", nullptr, static_cast<int>(rows.size()));

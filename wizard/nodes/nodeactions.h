@@ -14,57 +14,65 @@ namespace das {
 class NodeTable;
 class NodeTableModel;
 
-/// What can be done to the table of nodes: each is one undo step, and leaves the selection on what
-/// it changed.
+/// Provides the editing commands of the node table. Each command is one undo step and leaves the
+/// affected rows selected.
 class NodeActions : public QObject {
     Q_OBJECT
 
 public:
     NodeActions(PlanSession &session, NodeTableModel &model, NodeTable &table);
 
-    QAction *add() const { return m_add; }
-    QAction *addByRange() const { return m_addByRange; }
-    QList<QAction *> ofRows() const { return {m_duplicate, m_remove, m_moveUp, m_moveDown}; }
-    QAction *fill() const { return m_fill; }
-    QAction *pasteRows() const { return m_paste; }
+    QAction *addNodeAction() const { return m_addNodeAction; }
+    QAction *addByRangeAction() const { return m_addByRangeAction; }
+    /// Returns the actions that work on the selected rows: duplicate, remove, move up and down.
+    QList<QAction *> rowActions() const
+    {
+        return {m_duplicateAction, m_removeAction, m_moveUpAction, m_moveDownAction};
+    }
+    QAction *fillAction() const { return m_fillAction; }
+    QAction *pasteAction() const { return m_pasteAction; }
 
+    /// Appends `nodes` to the plan and selects their rows.
     void addNodes(const QList<NodePlan> &nodes);
-    /// With `copyOnly` nothing counts up.
+    /// Fills the current column of the selected rows, starting from the first selected row. Names,
+    /// addresses and numbers are incremented unless `copyOnly` is true.
     void fillDown(bool copyOnly);
-    void putNodes(const QList<PastedNode> &nodes);
-    void refresh();
+    void applyPastedNodes(const QList<PastedNode> &nodes);
+    void updateEnabledState();
 
 signals:
-    /// Rows were copied elsewhere; where they go is to be chosen.
+    /// Emitted when the user pastes anything other than one valid value for the current cell. The
+    /// plan has not changed yet: the receiver asks the user how to apply the rows.
     void rowsPasted(const QList<QStringList> &cells);
 
 private:
-    QAction *action(const QString &text, const QString &iconName, const QString &name,
-                    const QKeySequence &keys, const std::function<void()> &act);
+    QAction *createAction(const QString &text, const QString &iconName, const QString &objectName,
+                          const QKeySequence &shortcut, const std::function<void()> &handler);
     void addNodeBelow();
     void duplicateSelected();
     void removeSelected();
-    void shiftSelected(int step);
+    /// Moves the selected rows up by one row if `direction` is -1, or down if it is 1.
+    void moveSelected(int direction);
     void paste();
     void copy();
     void moveRow(int from, int to);
-    void setTyped(int row, NodeColumn column, const QString &text);
-    void toggle(int row, NodeColumn column);
-    /// The selected rows if `row` is one of them, else only that one.
-    QList<int> rowsWith(int row) const;
-    QString changeOf(const QList<int> &rows) const;
+    void applyTypedText(int row, NodeColumn column, const QString &text);
+    void toggleRole(int row, NodeColumn column);
+    /// Returns all selected rows if `row` is selected, otherwise only `row`.
+    QList<int> affectedRows(int row) const;
+    QString undoTextFor(const QList<int> &rows) const;
 
     PlanSession &m_session;
     NodeTableModel &m_model;
     NodeTable &m_table;
-    QAction *m_add;
-    QAction *m_addByRange;
-    QAction *m_duplicate;
-    QAction *m_remove;
-    QAction *m_moveUp;
-    QAction *m_moveDown;
-    QAction *m_fill;
-    QAction *m_paste;
+    QAction *m_addNodeAction;
+    QAction *m_addByRangeAction;
+    QAction *m_duplicateAction;
+    QAction *m_removeAction;
+    QAction *m_moveUpAction;
+    QAction *m_moveDownAction;
+    QAction *m_fillAction;
+    QAction *m_pasteAction;
 };
 
 } // namespace das

@@ -10,16 +10,19 @@ namespace das {
 
 namespace {
 
-struct ColumnRow {
-    QLatin1StringView key;       ///< of the node's setting, which has its title and help
-    const char *sample = "";     ///< what usually stands there, at its widest
-    const char *title = nullptr; ///< of a column that is not one whole setting
+struct ColumnInfo {
+    /// The key of the node setting that the column edits. Empty for the HTTPS column.
+    QLatin1StringView key;
+    /// A typical long value, used to size the column.
+    const char *sampleText = "";
+    /// The untranslated header. If null, the title and the help text come from the setting.
+    const char *title = nullptr;
     const char *help = nullptr;
     std::optional<Role> role = std::nullopt;
 };
 
-/// In the order of NodeColumn.
-constexpr std::array<ColumnRow, kNodeColumnCount> kColumnRows{
+/// The description of each column, indexed by NodeColumn.
+constexpr std::array<ColumnInfo, kNodeColumnCount> kColumnInfos{
     {{"id"_L1, "dashboard1"},
      {"roles"_L1, "", QT_TRANSLATE_NOOP("das", "Receiver"),
       QT_TRANSLATE_NOOP("das", "Receives and stores events. Starts with -receiverNode."),
@@ -47,43 +50,45 @@ constexpr std::array<ColumnRow, kNodeColumnCount> kColumnRows{
      {"heapSize"_L1, "16384m"},
      {"like"_L1, "dashboard1"}}};
 
-const ColumnRow &rowOf(NodeColumn column)
+const ColumnInfo &columnInfo(NodeColumn column)
 {
-    return kColumnRows.at(static_cast<std::size_t>(column));
+    return kColumnInfos.at(static_cast<std::size_t>(column));
 }
 
-/// nullptr for roles and HTTPS.
+/// Returns the node setting that the column edits, or nullptr for the role and HTTPS columns.
 const Setting *settingOf(NodeColumn column)
 {
     const std::span<const Setting> settings = settingsOf(NodePlan());
-    return rowOf(column).title != nullptr
+    return columnInfo(column).title != nullptr
                ? nullptr
-               : &*std::ranges::find(settings, rowOf(column).key, &Setting::key);
+               : &*std::ranges::find(settings, columnInfo(column).key, &Setting::key);
 }
 
 const char *englishTitle(NodeColumn column)
 {
     const Setting *setting = settingOf(column);
-    return setting == nullptr ? rowOf(column).title : setting->label;
+    return setting == nullptr ? columnInfo(column).title : setting->label;
 }
 
-/// Invalid for roles and HTTPS.
+/// Returns the node's value in the column, or an invalid QVariant for the role and HTTPS columns.
 QVariant cellValue(const NodePlan &node, NodeColumn column)
 {
     const Setting *setting = settingOf(column);
     return setting == nullptr ? QVariant() : setting->of.read(&node);
 }
 
-/// What spreadsheets hold for a tick.
-std::optional<bool> tickOf(const QString &text)
+/// Interprets a spreadsheet cell such as "yes", "x" or "0" as a check state. Returns std::nullopt
+/// if the text is not recognized.
+std::optional<bool> parseCheckState(const QString &text)
 {
     const QString word = text.trimmed().toLower();
-    static const QStringList on{u"yes"_s, u"true"_s,   u"x"_s,     u"1"_s,
-                                u"on"_s,  u"\u2713"_s, u"\u2714"_s};
-    static const QStringList off{QString(), u"no"_s, u"false"_s, u"0"_s, u"off"_s, u"-"_s};
-    if (on.contains(word))
+    static const QStringList checkedWords{u"yes"_s, u"true"_s,   u"x"_s,     u"1"_s,
+                                          u"on"_s,  u"\u2713"_s, u"\u2714"_s};
+    static const QStringList uncheckedWords{QString(), u"no"_s,  u"false"_s,
+                                            u"0"_s,    u"off"_s, u"-"_s};
+    if (checkedWords.contains(word))
         return true;
-    if (off.contains(word))
+    if (uncheckedWords.contains(word))
         return false;
     return std::nullopt;
 }
@@ -106,31 +111,32 @@ QString columnTitle(NodeColumn column)
 QString columnHelp(NodeColumn column)
 {
     const Setting *setting = settingOf(column);
-    return Text::tr(setting == nullptr ? rowOf(column).help : setting->help);
+    return Text::tr(setting == nullptr ? columnInfo(column).help : setting->help);
 }
 
 QString columnKey(NodeColumn column)
 {
-    return rowOf(column).key;
+    return columnInfo(column).key;
 }
 
-QString columnSample(NodeColumn column)
+QString columnSampleText(NodeColumn column)
 {
-    return QLatin1StringView(rowOf(column).sample);
+    return QLatin1StringView(columnInfo(column).sampleText);
 }
 
 std::optional<NodeColumn> columnNamed(QStringView name)
 {
-    const QString wanted = name.trimmed().toString();
-    if (wanted.isEmpty())
+    const QString trimmedName = name.trimmed().toString();
+    if (trimmedName.isEmpty())
         return std::nullopt;
-    const auto same = [&wanted](const QString &text) {
-        return wanted.compare(text, Qt::CaseInsensitive) == 0;
+    const auto matchesName = [&trimmedName](const QString &text) {
+        return trimmedName.compare(text, Qt::CaseInsensitive) == 0;
     };
     for (int i = 0; i < kNodeColumnCount; ++i) {
         const auto column = static_cast<NodeColumn>(i);
-        if (same(columnTitle(column)) || same(QLatin1StringView(englishTitle(column))) ||
-            (!roleOf(column) && same(columnKey(column))))
+        if (matchesName(columnTitle(column)) ||
+            matchesName(QLatin1StringView(englishTitle(column))) ||
+            (!roleOf(column) && matchesName(columnKey(column))))
             return column;
     }
     return std::nullopt;
@@ -138,15 +144,15 @@ std::optional<NodeColumn> columnNamed(QStringView name)
 
 std::optional<Role> roleOf(NodeColumn column)
 {
-    return rowOf(column).role;
+    return columnInfo(column).role;
 }
 
-bool isNumber(NodeColumn column)
+bool isNumberColumn(NodeColumn column)
 {
     return cellValue({}, column).typeId() == QMetaType::Int || column == NodeColumn::Https;
 }
 
-bool isName(NodeColumn column)
+bool isNameColumn(NodeColumn column)
 {
     return cellValue({}, column).typeId() == QMetaType::QString && column != NodeColumn::Address &&
            column != NodeColumn::Like && column != NodeColumn::HeapSize;
@@ -170,10 +176,10 @@ std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QStr
     const std::optional<Role> role = roleOf(column);
     if (!role)
         return Text::tr("%1 is computed and cannot be changed").arg(columnTitle(column));
-    const std::optional<bool> tick = tickOf(text);
-    if (!tick)
+    const std::optional<bool> isChecked = parseCheckState(text);
+    if (!isChecked)
         return Text::tr("Enter yes or no, not \"%1\"").arg(text);
-    node.roles.setFlag(*role, *tick);
+    node.roles.setFlag(*role, *isChecked);
     return std::nullopt;
 }
 

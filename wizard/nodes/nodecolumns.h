@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Describes the columns of the node table and converts between cell text and node values. The
+/// table model, the editing commands and the paste preview all use these functions.
 #include "plan/clusterplan.h"
 
 #include <QList>
@@ -9,7 +12,7 @@
 
 namespace das {
 
-/// The columns of the table of nodes, in the order of the two views.
+/// The columns of the node table. The value of an enumerator is its column index in the model.
 enum class NodeColumn : quint8 {
     Id,
     Receiver,
@@ -29,31 +32,38 @@ enum class NodeColumn : quint8 {
 };
 inline constexpr int kNodeColumnCount = 15;
 
-/// Two views of one table instead of sideways scrolling.
+/// The sets of columns that the node table can show. Splitting the columns into two tabs avoids
+/// horizontal scrolling.
 enum class NodeView : quint8 { RolesAndPorts, NamesAndFolders };
 
-/// The columns of a view, in order.
+/// Returns the columns of `view` in display order.
 QList<NodeColumn> columnsOf(NodeView view);
 
-/// "Cluster port"; also what the first line of pasted rows may say.
+/// Returns the translated column header, such as "Cluster port".
 QString columnTitle(NodeColumn column);
-/// What the column is, where its value goes, what breaks if it is wrong.
+/// Returns the translated help text of the column.
 QString columnHelp(NodeColumn column);
-/// Key below a node of the plan file: "port"; all four roles have "roles", HTTPS has none.
+/// Returns the column's key within a node of the plan file, such as "port". All four role columns
+/// return "roles", and the computed HTTPS column returns an empty string.
 QString columnKey(NodeColumn column);
-/// What usually stands in the column, at its widest; empty where there is room enough.
-QString columnSample(NodeColumn column);
-/// The column of a key of the plan file, or of a title, in any case; roles have their names.
+/// Returns a typical long value that is used to size the column, or an empty string if the title
+/// determines the width.
+QString columnSampleText(NodeColumn column);
+/// Returns the column whose translated title, English title or plan key is `name`, ignoring case.
+/// Role columns match by title only. Returns std::nullopt if no column matches.
 std::optional<NodeColumn> columnNamed(QStringView name);
+/// Returns the role that the column's check box represents, or std::nullopt for other columns.
 std::optional<Role> roleOf(NodeColumn column);
-bool isNumber(NodeColumn column);
-/// A name, of which a second row must not have the same: names count up.
-bool isName(NodeColumn column);
+bool isNumberColumn(NodeColumn column);
+/// Returns whether the column holds a name or path that is incremented when several rows are
+/// filled at once.
+bool isNameColumn(NodeColumn column);
 
-/// What the cell shows; of a role "yes" or nothing.
+/// Returns the text of the node's cell. A role column yields "yes" or an empty string, and the
+/// computed HTTPS column yields an empty string.
 QString cellText(const NodePlan &node, NodeColumn column);
-/// Puts `text` into the cell. Returns what is wrong with the text, or nothing; a wrong text changes
-/// nothing.
+/// Parses `text` and stores the value in `node`. Returns std::nullopt on success. If the text is
+/// invalid or the column is read-only, returns an error message and leaves `node` unchanged.
 std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QString &text);
 
 } // namespace das

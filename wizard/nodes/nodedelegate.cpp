@@ -17,8 +17,9 @@ namespace das {
 
 namespace {
 
-constexpr int kFrameWidth = 2;
-constexpr qreal kTickGrid = 16; // the tick is that of resources/icons/ok.svg
+constexpr int kFocusFrameWidth = 2;
+/// The check mark is drawn on a square grid of this size, as in resources/icons/ok.svg.
+constexpr qreal kCheckMarkGridSize = 16;
 
 std::optional<Severity> severityOf(const QModelIndex &index)
 {
@@ -33,8 +34,8 @@ int iconSize(const QFont &font)
     return Grid(font).g(5.0 / 6);
 }
 
-/// The issue's tint under the selection's.
-QColor backgroundOf(const QStyleOptionViewItem &option, std::optional<Severity> severity)
+/// Returns the background colour of a cell, tinted for an error or warning and for the selection.
+QColor cellBackground(const QStyleOptionViewItem &option, std::optional<Severity> severity)
 {
     const bool isAlternate = option.features.testFlag(QStyleOptionViewItem::Alternate);
     QColor colour = option.palette.color(QPalette::Active,
@@ -48,20 +49,21 @@ QColor backgroundOf(const QStyleOptionViewItem &option, std::optional<Severity> 
     return colour;
 }
 
-/// Paints the icon at the end of the cell and returns the room that is left.
-QRect paintIssue(QPainter *painter, const QStyleOptionViewItem &option, Severity severity,
-                 QRect rect)
+/// Paints the issue icon at the trailing edge of `rect` and returns the remaining part of `rect`.
+QRect paintIssueIcon(QPainter *painter, const QStyleOptionViewItem &option, Severity severity,
+                     QRect rect)
 {
     const int size = iconSize(option.font);
     const QString name = iconNameOf(severity);
-    const QRect place = QStyle::alignedRect(option.direction, Qt::AlignRight | Qt::AlignVCenter,
-                                            {size, size}, rect);
-    painter->drawPixmap(place, iconPixmap(name, iconColour(name, option.palette),
-                                          option.palette.color(QPalette::Active, QPalette::Base),
-                                          place.size(), painter->device()->devicePixelRatioF()));
-    const int taken = NodeDelegate::issueWidth(option.font);
-    return option.direction == Qt::RightToLeft ? rect.adjusted(taken, 0, 0, 0)
-                                               : rect.adjusted(0, 0, -taken, 0);
+    const QRect iconRect = QStyle::alignedRect(option.direction, Qt::AlignRight | Qt::AlignVCenter,
+                                               {size, size}, rect);
+    painter->drawPixmap(iconRect,
+                        iconPixmap(name, iconColour(name, option.palette),
+                                   option.palette.color(QPalette::Active, QPalette::Base),
+                                   iconRect.size(), painter->device()->devicePixelRatioF()));
+    const int iconWidth = NodeDelegate::issueIconWidth(option.font);
+    return option.direction == Qt::RightToLeft ? rect.adjusted(iconWidth, 0, 0, 0)
+                                               : rect.adjusted(0, 0, -iconWidth, 0);
 }
 
 void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn column,
@@ -79,8 +81,9 @@ void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn
     painter->drawText(rect, static_cast<int>(alignment) | Qt::TextSingleLine, text);
 }
 
-/// A role as a check box: ticked in the role's colour, else an edge only.
-void paintRole(QPainter *painter, const QStyleOptionViewItem &option, Role role, bool isTicked)
+/// Paints the check box of a role: filled with the role's colour if checked, otherwise outlined.
+void paintRoleCheckBox(QPainter *painter, const QStyleOptionViewItem &option, Role role,
+                       bool isChecked)
 {
     const int size = iconSize(option.font);
     const QRectF box =
@@ -89,7 +92,7 @@ void paintRole(QPainter *painter, const QStyleOptionViewItem &option, Role role,
     const qreal radius = Grid(option.font).g(1.0 / 5);
     painter->setRenderHint(QPainter::Antialiasing);
     const QColor base = option.palette.color(QPalette::Base);
-    if (!isTicked) {
+    if (!isChecked) {
         painter->setPen(boxEdge(option.palette));
         painter->setBrush(base);
         painter->drawRoundedRect(box, radius, radius);
@@ -99,22 +102,22 @@ void paintRole(QPainter *painter, const QStyleOptionViewItem &option, Role role,
     painter->setPen(colour);
     painter->setBrush(colour);
     painter->drawRoundedRect(box, radius, radius);
-    QPainterPath tick;
-    const auto at = [&box](qreal x, qreal y) {
-        return box.topLeft() + QPointF(x * box.width(), y * box.height()) / kTickGrid;
+    QPainterPath checkMark;
+    const auto gridPoint = [&box](qreal x, qreal y) {
+        return box.topLeft() + QPointF(x * box.width(), y * box.height()) / kCheckMarkGridSize;
     };
-    tick.moveTo(at(3.7, 8.3));
-    tick.lineTo(at(6.6, 11.2));
-    tick.lineTo(at(12.3, 5.2));
+    checkMark.moveTo(gridPoint(3.7, 8.3));
+    checkMark.lineTo(gridPoint(6.6, 11.2));
+    checkMark.lineTo(gridPoint(12.3, 5.2));
     painter->setBrush(Qt::NoBrush);
-    painter->setPen(
-        QPen(base, box.width() / kTickGrid * 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-    painter->drawPath(tick);
+    painter->setPen(QPen(base, box.width() / kCheckMarkGridSize * 2, Qt::SolidLine, Qt::RoundCap,
+                         Qt::RoundJoin));
+    painter->drawPath(checkMark);
 }
 
 } // namespace
 
-int NodeDelegate::issueWidth(const QFont &font)
+int NodeDelegate::issueIconWidth(const QFont &font)
 {
     return iconSize(font) + Grid(font).g(1.0 / 6);
 }
@@ -127,21 +130,23 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     cell.palette.setCurrentColorGroup(QPalette::Active);
     const std::optional<Severity> severity = severityOf(index);
     painter->save();
-    painter->fillRect(cell.rect, backgroundOf(cell, severity));
+    painter->fillRect(cell.rect, cellBackground(cell, severity));
     const int margin = Grid(cell.font).g(1.0 / 3) + 1;
     QRect rect = cell.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());
-    // An issue of the roles concerns four cells and needs one icon.
+    // An issue about a node's roles marks all four role cells, but only the last shows the icon.
     const std::optional<Role> role = roleOf(column);
     if (severity && (!role || column == NodeColumn::Dashboard))
-        rect = paintIssue(painter, cell, *severity, rect);
+        rect = paintIssueIcon(painter, cell, *severity, rect);
     if (role)
-        paintRole(painter, cell, *role, index.data(Qt::CheckStateRole).toInt() == Qt::Checked);
+        paintRoleCheckBox(painter, cell, *role,
+                          index.data(Qt::CheckStateRole).toInt() == Qt::Checked);
     else
         paintText(painter, cell, column, rect);
     if (cell.state.testFlag(QStyle::State_HasFocus)) {
         const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
-        painter->setPen(QPen(accent, kFrameWidth, Qt::SolidLine, Qt::SquareCap, Qt::MiterJoin));
+        painter->setPen(
+            QPen(accent, kFocusFrameWidth, Qt::SolidLine, Qt::SquareCap, Qt::MiterJoin));
         painter->setBrush(Qt::NoBrush);
         painter->drawRect(cell.rect.adjusted(1, 1, -1, -1));
     }
@@ -156,8 +161,8 @@ QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
     edit->setObjectName(u"nodeCellEdit"_s);
     edit->setAccessibleName(columnTitle(column));
     edit->setAutoFillBackground(true);
-    if (isNumber(column)) {
-        // What is too high is taken, too: the issue says what is right.
+    if (isNumberColumn(column)) {
+        // Accept numbers that are out of range, so that validation can explain the valid range.
         static const QRegularExpression digits(u"[0-9]{0,6}"_s);
         edit->setValidator(new QRegularExpressionValidator(digits, edit));
         edit->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
@@ -168,7 +173,7 @@ QWidget *NodeDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem 
 void NodeDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
 {
     auto *edit = qobject_cast<QLineEdit *>(editor);
-    // Something else in the plan may change meanwhile: what was typed stays.
+    // Qt calls this function again when the model changes. Keep the text that the user has typed.
     if (edit != nullptr && !edit->isModified())
         edit->setText(index.data(Qt::EditRole).toString());
 }
@@ -178,7 +183,7 @@ void NodeDelegate::setModelData(QWidget *editor, QAbstractItemModel * /*model*/,
 {
     const auto *edit = qobject_cast<const QLineEdit *>(editor);
     if (edit != nullptr && edit->isModified())
-        emit typed(index.row(), NodeTableModel::columnAt(index.column()), edit->text());
+        emit textEdited(index.row(), NodeTableModel::columnAt(index.column()), edit->text());
 }
 
 void NodeDelegate::updateEditorGeometry(QWidget *editor, const QStyleOptionViewItem &option,
@@ -196,14 +201,14 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
     switch (event->type()) {
     case QEvent::MouseButtonRelease: {
         const auto *mouse = static_cast<const QMouseEvent *>(event);
-        const bool isPlain = mouse->button() == Qt::LeftButton &&
-                             !(mouse->modifiers() & (Qt::ShiftModifier | Qt::ControlModifier));
-        if (!isPlain || !option.rect.contains(mouse->position().toPoint()))
+        const bool isPlainClick = mouse->button() == Qt::LeftButton &&
+                                  !(mouse->modifiers() & (Qt::ShiftModifier | Qt::ControlModifier));
+        if (!isPlainClick || !option.rect.contains(mouse->position().toPoint()))
             return false;
         break;
     }
     case QEvent::MouseButtonDblClick:
-        return true; // its two releases have toggled twice already
+        return true; // Ignore the double click: each mouse release toggles the box.
     case QEvent::KeyPress:
         if (static_cast<const QKeyEvent *>(event)->key() != Qt::Key_Space)
             return false;
@@ -211,7 +216,7 @@ bool NodeDelegate::editorEvent(QEvent *event, QAbstractItemModel * /*model*/,
     default:
         return false;
     }
-    emit toggled(index.row(), column);
+    emit roleToggled(index.row(), column);
     return true;
 }
 

@@ -6,16 +6,18 @@
 
 namespace das {
 
-/// Paints a cell of the table of nodes: text or the check box of a role, issue, selection and
-/// current cell; edits text in a line. What it asks for may be done to more cells than the one.
+/// Paints and edits the cells of the node table, including role check boxes and issue icons.
+///
+/// The delegate emits signals instead of writing to the model, so that NodeActions can apply one
+/// edit to all selected rows.
 class NodeDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
-    /// The room that the icon of an issue takes in a cell.
-    static int issueWidth(const QFont &font);
+    /// Returns the width in pixels that an issue icon and its gap take in a cell.
+    static int issueIconWidth(const QFont &font);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;
@@ -30,9 +32,10 @@ public:
                      const QModelIndex &index) override;
 
 signals:
-    void typed(int row, NodeColumn column, const QString &text) const;
-    /// By Space or a click on the box.
-    void toggled(int row, NodeColumn column);
+    /// Emitted when the user commits changed text in a cell editor.
+    void textEdited(int row, NodeColumn column, const QString &text) const;
+    /// Emitted when the user toggles a role check box with the mouse or the Space key.
+    void roleToggled(int row, NodeColumn column);
 };
 
 } // namespace das

@@ -9,8 +9,8 @@ namespace das {
 
 namespace {
 
-/// Other parts of the plan name nodes by their id.
-void rename(ClusterPlan &plan, int row, const QString &id)
+/// Changes the ID of a node and updates all references to that ID in the plan.
+void renameNode(ClusterPlan &plan, int row, const QString &id)
 {
     NodePlan &node = plan.nodes[row];
     if (!node.id.isEmpty() && plan.deploymentSync.autoCommitNode == node.id)
@@ -22,29 +22,34 @@ void rename(ClusterPlan &plan, int row, const QString &id)
     node.id = id;
 }
 
-/// The ids of `rows`, beginning with `first`: none that another node has.
-void renameAll(ClusterPlan &plan, const QList<int> &rows, const QString &first)
+/// Renames the nodes in `rows` to a numbered series that starts with `firstId`. Generated IDs skip
+/// the IDs of other nodes.
+void renameNodesInSeries(ClusterPlan &plan, const QList<int> &rows, const QString &firstId)
 {
-    QStringList taken;
+    QStringList usedIds;
     for (int row = 0; row < plan.nodes.size(); ++row)
         if (!rows.contains(row))
-            taken.append(plan.nodes[row].id);
-    QStringList ids{first}; // as it was typed, even if it is taken: validate() says so
+            usedIds.append(plan.nodes[row].id);
+    // The first ID is used as typed even if it is a duplicate, which validation then reports.
+    QStringList ids{firstId};
     for (int steps = 1; ids.size() < rows.size(); ++steps)
-        if (const QString id = countedUp(first, steps); !taken.contains(id, Qt::CaseInsensitive))
+        if (const QString id = incrementedName(firstId, steps);
+            !usedIds.contains(id, Qt::CaseInsensitive))
             ids.append(id);
     for (qsizetype i = 0; i < rows.size(); ++i)
-        rename(plan, rows[i], ids[i]);
+        renameNode(plan, rows[i], ids[i]);
 }
 
-/// The name in `column` that follows `text`, which is the first row's.
-QString nextName(const ClusterPlan &plan, int firstRow, int row, NodeColumn column,
-                 const QString &text, int steps)
+/// Returns the value for `row` in a series that starts with `text` in `firstRow`. If `text`
+/// contains the first node's ID, that ID is replaced; otherwise `text` is incremented by `steps`.
+QString nextNameInSeries(const ClusterPlan &plan, int firstRow, int row, NodeColumn column,
+                         const QString &text, int steps)
 {
-    const QString renamed = renamedFor(text, plan.nodes[firstRow].id, plan.nodes[row].id);
+    const QString renamed = withNodeIdReplaced(text, plan.nodes[firstRow].id, plan.nodes[row].id);
     if (!renamed.isNull())
         return renamed;
-    return column == NodeColumn::Home ? folderCountedUp(text, steps) : countedUp(text, steps);
+    return column == NodeColumn::Home ? incrementedFolder(text, steps)
+                                      : incrementedName(text, steps);
 }
 
 } // namespace
@@ -54,19 +59,20 @@ void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, cons
     if (rows.isEmpty())
         return;
     if (column == NodeColumn::Id) {
-        renameAll(plan, rows, text.trimmed());
+        renameNodesInSeries(plan, rows, text.trimmed());
         return;
     }
     for (int i = 0; i < rows.size(); ++i)
         setCellText(plan.nodes[rows[i]], column,
-                    isName(column) && i > 0 ? nextName(plan, rows.first(), rows[i], column, text, i)
-                                            : text);
+                    isNameColumn(column) && i > 0
+                        ? nextNameInSeries(plan, rows.first(), rows[i], column, text, i)
+                        : text);
 }
 
-void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool on)
+void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole)
 {
     for (const int row : rows)
-        plan.nodes[row].roles.setFlag(role, on);
+        plan.nodes[row].roles.setFlag(role, hasRole);
 }
 
 void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool copyOnly)
@@ -75,19 +81,19 @@ void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool
         return;
     const QString first = cellText(plan.nodes[rows.first()], column);
     if (column == NodeColumn::Id && !copyOnly) {
-        renameAll(plan, rows, first);
+        renameNodesInSeries(plan, rows, first);
         return;
     }
     for (int i = 1; i < rows.size(); ++i) {
         QString text = first;
-        if (!copyOnly && isName(column))
-            text = nextName(plan, rows.first(), rows[i], column, first, i);
+        if (!copyOnly && isNameColumn(column))
+            text = nextNameInSeries(plan, rows.first(), rows[i], column, first, i);
         else if (!copyOnly && column == NodeColumn::Address)
-            text = addressAfter(first, i);
-        else if (!copyOnly && isNumber(column))
+            text = incrementedAddress(first, i);
+        else if (!copyOnly && isNumberColumn(column))
             text = QString::number(first.toInt() + i);
         if (column == NodeColumn::Id)
-            rename(plan, rows[i], text);
+            renameNode(plan, rows[i], text);
         else
             setCellText(plan.nodes[rows[i]], column, text);
     }
@@ -96,22 +102,22 @@ void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool
 int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
 {
     const bool hasRow = row >= 0 && row < plan.nodes.size();
-    const int neighbour = hasRow ? row : static_cast<int>(plan.nodes.size()) - 1;
-    NodePlan node = suggestedNode(plan, neighbour < 0 ? nullptr : &plan.nodes[neighbour]);
+    const int templateRow = hasRow ? row : static_cast<int>(plan.nodes.size()) - 1;
+    NodePlan node = suggestedNode(plan, templateRow < 0 ? nullptr : &plan.nodes[templateRow]);
     FreePorts(plan, profile).place(node);
-    plan.nodes.insert(neighbour + 1, node);
-    return neighbour + 1;
+    plan.nodes.insert(templateRow + 1, node);
+    return templateRow + 1;
 }
 
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows)
 {
-    const ClusterPlan before = plan;
-    FreePorts ports(before, profile);
-    QList<int> added;
+    const ClusterPlan originalPlan = plan;
+    FreePorts ports(originalPlan, profile);
+    QList<int> addedRows;
     for (const int row : rows) {
-        const NodePlan &original = before.nodes[row];
+        const NodePlan &original = originalPlan.nodes[row];
         NodePlan copy = original;
-        copy.id = freeId(plan, countedUp(original.id, 1));
+        copy.id = firstUnusedNodeId(plan, incrementedName(original.id, 1));
         copy.hostName.clear();
         copy.managementHostName.clear();
         copy.database.clear();
@@ -119,10 +125,11 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         copy.snapshot.clear();
         deriveNames(plan, original, copy);
         ports.place(copy);
-        added.append(rows.last() + 1 + static_cast<int>(added.size()));
-        plan.nodes.insert(added.last(), copy); // the next copy sees its names
+        addedRows.append(rows.last() + 1 + static_cast<int>(addedRows.size()));
+        // Insert the copy now, so that the next copy does not reuse its names.
+        plan.nodes.insert(addedRows.last(), copy);
     }
-    return added;
+    return addedRows;
 }
 
 void removeRows(ClusterPlan &plan, const QList<int> &rows)
@@ -131,47 +138,48 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows)
         plan.nodes.removeAt(*row);
 }
 
-void shiftRows(ClusterPlan &plan, const QList<int> &rows, int step)
+void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction)
 {
-    // Rows that touch the edge stay, and so do the rows behind them.
-    qsizetype limit = step < 0 ? 0 : plan.nodes.size() - 1;
-    for (const int row : step < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
-        if (row != limit)
-            plan.nodes.swapItemsAt(row, row + step);
-        limit -= step;
+    // A row at the edge of the table cannot move, and it blocks the selected rows adjacent to it.
+    qsizetype boundaryRow = direction < 0 ? 0 : plan.nodes.size() - 1;
+    for (const int row : direction < 0 ? rows : QList<int>(rows.crbegin(), rows.crend())) {
+        if (row != boundaryRow)
+            plan.nodes.swapItemsAt(row, row + direction);
+        boundaryRow -= direction;
     }
 }
 
-QList<NodePlan> nodesOfRange(const ClusterPlan &plan, const ProductProfile *profile,
-                             const RangeRequest &request)
+QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfile *profile,
+                                    const RangeRequest &request)
 {
     const qsizetype count =
         std::max({request.addresses.size(), request.names.size(), request.hostNames.size()});
-    const auto valueOf = [](const QStringList &values, qsizetype i) {
+    const auto valueForNode = [](const QStringList &values, qsizetype i) {
         return values.size() == 1 ? values.first() : values.value(i);
     };
     FreePorts ports(plan, profile);
-    ClusterPlan grown = plan;
-    NodePlan neighbour = neighbourOf(plan, request.roles);
+    ClusterPlan extendedPlan = plan;
+    NodePlan templateNode = templateNodeFor(plan, request.roles);
     for (qsizetype i = 0; i < count; ++i) {
         NodePlan node;
         node.roles = request.roles;
-        node.ip = valueOf(request.addresses, i);
-        node.hostName = valueOf(request.hostNames, i);
-        const QString next = neighbour.id.isEmpty() ? u"node1"_s : countedUp(neighbour.id, 1);
+        node.ip = valueForNode(request.addresses, i);
+        node.hostName = valueForNode(request.hostNames, i);
+        const QString nextId =
+            templateNode.id.isEmpty() ? u"node1"_s : incrementedName(templateNode.id, 1);
         if (request.names.size() > 1)
             node.id = request.names.value(i);
         else if (!request.names.isEmpty())
-            node.id = countedUp(request.names.first(), static_cast<int>(i));
+            node.id = incrementedName(request.names.first(), static_cast<int>(i));
         else
-            node.id =
-                freeId(grown, node.hostName.isEmpty() ? next : node.hostName.section(u'.', 0, 0));
-        deriveNames(grown, neighbour, node);
+            node.id = firstUnusedNodeId(
+                extendedPlan, node.hostName.isEmpty() ? nextId : node.hostName.section(u'.', 0, 0));
+        deriveNames(extendedPlan, templateNode, node);
         ports.place(node);
-        grown.nodes.append(node);
-        neighbour = node; // names go on counting from here
+        extendedPlan.nodes.append(node);
+        templateNode = node; // The next node continues this node's numbering.
     }
-    return grown.nodes.sliced(plan.nodes.size());
+    return extendedPlan.nodes.sliced(plan.nodes.size());
 }
 
 } // namespace das

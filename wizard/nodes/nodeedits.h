@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Implements the edits that the node table makes to the nodes of a plan, for NodeActions and
+/// NodeTableModel. Every `rows` argument holds indexes into ClusterPlan::nodes in ascending order.
 #include "nodes/nodecolumns.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
@@ -8,34 +11,39 @@
 
 namespace das {
 
-// What the table does to the nodes of a plan. Rows are positions in ClusterPlan::nodes, ascending.
-
-/// Puts `text` into the column of all rows; in several rows names count up.
+/// Sets `column` to `text` in all `rows`. In a name column, only the first row gets `text`
+/// itself and the other rows get names that follow its pattern. Invalid text is ignored.
 void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
-void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool on);
-/// Copies the first row's value into the others; unless `copyOnly`, addresses, names and ports
-/// count up.
+void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
+/// Copies the value of the first row into the other `rows`. Addresses, names and numbers are
+/// incremented from row to row unless `copyOnly` is true.
 void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, bool copyOnly);
 
-/// A node like its neighbour, below `row`; at the end where `row` is none. Returns its row.
+/// Inserts a node modelled on the node in `row` directly below that row, and returns the new row.
+/// If `row` is out of range, the new node is modelled on the last node and appended.
 int addNode(ClusterPlan &plan, const ProductProfile *profile, int row);
-/// Copies below the last of the rows, on the same machines, with names and ports of their own.
-/// Returns the rows of the copies.
+/// Inserts copies of the nodes in `rows` below the last of these rows, and returns the new rows.
+/// Each copy keeps the address of its original, but gets a new name and free ports.
 QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const QList<int> &rows);
 void removeRows(ClusterPlan &plan, const QList<int> &rows);
-/// One up (-1) or down (1), as far as there is room.
-void shiftRows(ClusterPlan &plan, const QList<int> &rows, int step);
+/// Moves `rows` up by one row if `direction` is -1, or down if it is 1. Rows that are already at
+/// the edge of the table do not move.
+void shiftRows(ClusterPlan &plan, const QList<int> &rows, int direction);
 
-/// What "Add by range" was told.
+/// The input of the "Add by range" popover, with all range patterns expanded.
 struct RangeRequest {
     QStringList addresses;
-    QStringList names;     ///< empty: they count up
-    QStringList hostNames; ///< empty: in the pattern of the last node
+    /// The node IDs. If empty, they are taken from the host names or numbered automatically.
+    QStringList names;
+    /// The host names. If empty, they follow the naming pattern of an existing node.
+    QStringList hostNames;
     Roles roles;
 };
-/// The nodes of the request, ready to be added: each list gives one value for a node, or one for
-/// all. Empty lists are filled in the pattern of the last node with these roles, else of the last.
-QList<NodePlan> nodesOfRange(const ClusterPlan &plan, const ProductProfile *profile,
-                             const RangeRequest &request);
+/// Returns the nodes that `request` describes, without adding them to the plan.
+///
+/// Each list of the request holds either one value per node or a single value for all nodes; a
+/// single name is incremented. Missing values follow the pattern of templateNodeFor().
+QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfile *profile,
+                                    const RangeRequest &request);
 
 } // namespace das

@@ -16,26 +16,26 @@ namespace das {
 
 namespace {
 
-/// What stands between the quote at `at` and the closing one, where `at` is then. A quote inside
-/// is doubled.
-QString takeQuoted(const QString &text, qsizetype &at)
+/// Reads the quoted cell whose opening quote is at `position`, and advances `position` to the
+/// closing quote. Two consecutive quotes inside the cell represent one literal quote.
+QString readQuotedCell(const QString &text, qsizetype &position)
 {
     QString quoted;
-    for (++at; at < text.size(); ++at) {
-        if (QStringView(text).sliced(at).startsWith(uR"("")"))
-            ++at;
-        else if (text[at] == u'"')
+    for (++position; position < text.size(); ++position) {
+        if (QStringView(text).sliced(position).startsWith(uR"("")"))
+            ++position;
+        else if (text[position] == u'"')
             break;
-        quoted += text[at];
+        quoted += text[position];
     }
     return quoted;
 }
 
-std::optional<PasteTarget> goalNamed(const QString &title)
+std::optional<PasteTarget> targetForTitle(const QString &title)
 {
-    // Further titles that people give their columns.
+    // Common spreadsheet headers that are accepted in addition to the table's own column titles.
     static const QHash<QString, PasteTarget> titles{
-        {u"role"_s, {.isRoles = true}},     {u"roles"_s, {.isRoles = true}},
+        {u"role"_s, {.isRoleList = true}},  {u"roles"_s, {.isRoleList = true}},
         {u"name"_s, {NodeColumn::Id}},      {u"ip address"_s, {NodeColumn::Address}},
         {u"host"_s, {NodeColumn::Address}}, {u"hostname"_s, {NodeColumn::HostName}},
         {u"offset"_s, {NodeColumn::Offset}}};
@@ -45,218 +45,228 @@ std::optional<PasteTarget> goalNamed(const QString &title)
     return column ? std::optional(PasteTarget{column}) : std::nullopt;
 }
 
-/// Whether a column has cells that are not empty, and `is` holds for them all.
-bool areAll(const NodePaste &paste, qsizetype column, const auto &is)
+/// Returns whether the column has a non-empty cell and all non-empty cells satisfy `predicate`.
+bool allCellsMatch(const NodePaste &paste, qsizetype column, const auto &predicate)
 {
     QStringList cells;
     for (const QStringList &row : paste.rows)
         cells.append(row.value(column));
     cells.removeAll(QString());
-    return !cells.isEmpty() && std::ranges::all_of(cells, is);
+    return !cells.isEmpty() && std::ranges::all_of(cells, predicate);
 }
 
-bool isTick(const QString &cell)
+bool looksLikeCheckMark(const QString &cell)
 {
-    bool isWhole = false;
-    cell.toInt(&isWhole); // 0 and 1 are rather offsets
-    NodePlan trial;
-    return !isWhole && !setCellText(trial, NodeColumn::Receiver, cell);
+    bool isInteger = false;
+    cell.toInt(&isInteger); // 0 and 1 are more likely port offsets than check marks.
+    NodePlan scratchNode;
+    return !isInteger && !setCellText(scratchNode, NodeColumn::Receiver, cell);
 }
 
-/// What the cells of a column look like. Ticks are the first of `roles` that are left.
-PasteTarget guessGoal(const ClusterPlan &plan, const NodePaste &paste, qsizetype column,
-                      QList<NodeColumn> &roles)
+/// Guesses the target of a column from its cells. A column of check marks takes the first entry
+/// out of `remainingRoleColumns`.
+PasteTarget guessTarget(const ClusterPlan &plan, const NodePaste &paste, qsizetype column,
+                        QList<NodeColumn> &remainingRoleColumns)
 {
-    const auto all = [&](const auto &is) { return areAll(paste, column, is); };
-    if (all(isIpv4))
+    const auto allMatch = [&](const auto &predicate) {
+        return allCellsMatch(paste, column, predicate);
+    };
+    if (allMatch(isIpv4))
         return {NodeColumn::Address};
-    if (all([](const QString &cell) { return rolesIn(cell).has_value(); }))
-        return {.isRoles = true};
-    if (all([](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
+    if (allMatch([](const QString &cell) { return parseRoles(cell).has_value(); }))
+        return {.isRoleList = true};
+    if (allMatch([](const QString &cell) { return cell.toInt() > 1023 && isPort(cell.toInt()); }))
         return {NodeColumn::Port};
-    if (all(isTick) && !roles.isEmpty())
-        return {roles.takeFirst()};
-    if (all([](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
+    if (allMatch(looksLikeCheckMark) && !remainingRoleColumns.isEmpty())
+        return {remainingRoleColumns.takeFirst()};
+    if (allMatch([](const QString &cell) { return isPort(cell.toInt()) || cell == "0"_L1; }))
         return {NodeColumn::Offset};
-    if (all(isAbsolutePath))
+    if (allMatch(isAbsolutePath))
         return {NodeColumn::Home};
     QSet<QString> ids;
     for (const NodePlan &node : plan.nodes)
         ids.insert(node.id.toLower());
-    if (all([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
+    if (allMatch([&ids](const QString &cell) { return ids.contains(cell.toLower()); }))
         return {NodeColumn::Id};
     return paste.titles.size() == 1 ? PasteTarget{NodeColumn::Address} : PasteTarget();
 }
 
-/// By what stands in the columns; each goal once.
-QList<PasteTarget> guessGoals(const ClusterPlan &plan, const NodePaste &paste)
+/// Guesses the target of every pasted column from its cells. No target is assigned twice.
+QList<PasteTarget> guessTargets(const ClusterPlan &plan, const NodePaste &paste)
 {
-    QList<PasteTarget> goals(paste.titles.size());
-    const auto give = [&](qsizetype at, const PasteTarget &goal) {
-        if (goals[at] == PasteTarget() && !goals.contains(goal))
-            goals[at] = goal;
+    QList<PasteTarget> targets(paste.titles.size());
+    const auto assignIfFree = [&](qsizetype column, const PasteTarget &target) {
+        if (targets[column] == PasteTarget() && !targets.contains(target))
+            targets[column] = target;
     };
-    QList<NodeColumn> roles{NodeColumn::Receiver, NodeColumn::Indexer, NodeColumn::Analyzer,
-                            NodeColumn::Dashboard};
-    for (qsizetype at = 0; at < goals.size(); ++at)
-        give(at, guessGoal(plan, paste, at, roles));
-    for (qsizetype at = 0; at < goals.size(); ++at) {
-        const bool isDnsName = areAll(
-            paste, at, [](const QString &cell) { return isHostName(cell) && cell.contains(u'.'); });
+    QList<NodeColumn> remainingRoleColumns{NodeColumn::Receiver, NodeColumn::Indexer,
+                                           NodeColumn::Analyzer, NodeColumn::Dashboard};
+    for (qsizetype column = 0; column < targets.size(); ++column)
+        assignIfFree(column, guessTarget(plan, paste, column, remainingRoleColumns));
+    for (qsizetype column = 0; column < targets.size(); ++column) {
+        const bool isDnsName = allCellsMatch(paste, column, [](const QString &cell) {
+            return isHostName(cell) && cell.contains(u'.');
+        });
         if (isDnsName)
-            give(at, {NodeColumn::Address});
-        give(at, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
+            assignIfFree(column, {NodeColumn::Address});
+        assignIfFree(column, {isDnsName ? NodeColumn::HostName : NodeColumn::Id});
     }
-    return goals;
+    return targets;
 }
 
-/// Makes nodes of the rows of a paste.
+/// Converts pasted rows to nodes one by one, and tracks which nodes and IDs earlier rows have used.
 class PasteReader {
 public:
-    PasteReader(const ClusterPlan &plan, const NodePaste &paste) : m_grown(plan), m_paste(paste)
+    PasteReader(const ClusterPlan &plan, const NodePaste &paste)
+        : m_extendedPlan(plan),
+          m_paste(paste)
     {
         for (qsizetype i = 0; i < plan.nodes.size(); ++i)
-            m_byId.insert(plan.nodes[i].id.toLower(), i);
-        m_fillsGaps =
+            m_indexById.insert(plan.nodes[i].id.toLower(), i);
+        m_hasNodesWithoutAddress =
             std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });
     }
 
     PastedNode read(const QStringList &cells)
     {
-        NodePlan given;
-        if (const QString problem = take(given, cells); !problem.isEmpty())
-            return {m_grown.nodes.size(), given, problem};
-        const qsizetype index = indexOf(given);
-        if (m_taken.contains(index))
-            return {index, given, Text::tr("Duplicate name: %1").arg(given.id)};
-        const bool isNew = index == m_grown.nodes.size();
-        NodePlan node = isNew ? NodePlan() : m_grown.nodes[index];
-        take(node, cells);
+        NodePlan pastedValues;
+        if (const QString skipReason = applyCells(pastedValues, cells); !skipReason.isEmpty())
+            return {m_extendedPlan.nodes.size(), pastedValues, skipReason};
+        const qsizetype index = destinationIndex(pastedValues);
+        if (m_usedIndexes.contains(index))
+            return {index, pastedValues, Text::tr("Duplicate name: %1").arg(pastedValues.id)};
+        const bool isNew = index == m_extendedPlan.nodes.size();
+        NodePlan node = isNew ? NodePlan() : m_extendedPlan.nodes[index];
+        applyCells(node, cells);
         if (isNew) {
-            complete(node);
-            m_grown.nodes.append(node);
-            m_byId.insert(node.id.toLower(), index);
+            fillMissingValues(node);
+            m_extendedPlan.nodes.append(node);
+            m_indexById.insert(node.id.toLower(), index);
         } else {
-            node.id = m_grown.nodes[index].id; // however it was written
+            node.id = m_extendedPlan.nodes[index].id; // Keep the existing ID's letter case.
         }
-        m_taken.insert(index);
+        m_usedIndexes.insert(index);
         return {index, node};
     }
 
 private:
-    /// Puts the cells into the node; returns what does not fit.
-    QString take(NodePlan &node, const QStringList &cells) const
+    /// Stores the cell values in `node`. Returns an error message for the first invalid cell, or an
+    /// empty string on success.
+    QString applyCells(NodePlan &node, const QStringList &cells) const
     {
-        for (qsizetype i = 0; i < m_paste.goals.size(); ++i) {
+        for (qsizetype i = 0; i < m_paste.targets.size(); ++i) {
             const QString text = cells.value(i);
-            const PasteTarget &goal = m_paste.goals[i];
-            if (text.isEmpty() || goal == PasteTarget())
+            const PasteTarget &target = m_paste.targets[i];
+            if (text.isEmpty() || target == PasteTarget())
                 continue;
-            if (goal.isRoles) {
-                const std::optional<Roles> roles = rolesIn(text);
+            if (target.isRoleList) {
+                const std::optional<Roles> roles = parseRoles(text);
                 if (!roles)
                     return Text::tr("\"%1\" is not a role").arg(text);
                 node.roles = *roles;
-            } else if (const auto problem = setCellText(node, *goal.column, text)) {
-                return *problem;
+            } else if (const auto skipReason = setCellText(node, *target.column, text)) {
+                return *skipReason;
             }
         }
         return {};
     }
 
-    /// The node that the row is meant for; the end: none.
-    qsizetype indexOf(const NodePlan &given) const
+    /// Returns the index of the node that a row updates, or the node count if the row adds a node.
+    qsizetype destinationIndex(const NodePlan &pastedValues) const
     {
-        if (!m_paste.changesNodes)
-            return m_grown.nodes.size();
-        if (!given.id.isEmpty())
-            return m_byId.value(given.id.toLower(), m_grown.nodes.size());
+        if (!m_paste.updatesExistingNodes)
+            return m_extendedPlan.nodes.size();
+        if (!pastedValues.id.isEmpty())
+            return m_indexById.value(pastedValues.id.toLower(), m_extendedPlan.nodes.size());
         qsizetype index = 0;
-        while (index < m_grown.nodes.size() && !isOpen(index, given))
+        while (index < m_extendedPlan.nodes.size() && !canReceiveRow(index, pastedValues))
             ++index;
         return index;
     }
 
-    bool isOpen(qsizetype index, const NodePlan &given) const
+    bool canReceiveRow(qsizetype index, const NodePlan &pastedValues) const
     {
-        const NodePlan &node = m_grown.nodes[index];
-        return !m_taken.contains(index) && (node.ip.isEmpty() || !m_fillsGaps) &&
-               (!given.roles || given.roles == node.roles);
+        const NodePlan &node = m_extendedPlan.nodes[index];
+        return !m_usedIndexes.contains(index) && (node.ip.isEmpty() || !m_hasNodesWithoutAddress) &&
+               (!pastedValues.roles || pastedValues.roles == node.roles);
     }
 
-    void complete(NodePlan &node) const
+    void fillMissingValues(NodePlan &node) const
     {
         static const QRegularExpression digits(u"\\d+\\z"_s);
-        const auto stemOf = [](QString id) { return id.remove(digits).toLower(); };
-        const auto isAkin = [&](const NodePlan &other) {
-            return stemOf(other.id) == stemOf(node.id);
+        const auto withoutNumber = [](QString id) { return id.remove(digits).toLower(); };
+        const auto hasSameBaseName = [&](const NodePlan &other) {
+            return withoutNumber(other.id) == withoutNumber(node.id);
         };
-        const auto akin = std::ranges::find_if(m_grown.nodes, isAkin);
-        if (!node.roles && !node.id.isEmpty() && akin != m_grown.nodes.end())
-            node.roles = akin->roles;
-        if (!node.roles && m_grown.pattern == Pattern::MinimumHa)
-            node.roles = suggestedNode(m_grown, nullptr).roles;
-        const NodePlan neighbour = neighbourOf(m_grown, node.roles);
-        const bool isNamed = isHostName(node.ip) && !isIpv4(node.ip);
+        const auto similarNode = std::ranges::find_if(m_extendedPlan.nodes, hasSameBaseName);
+        if (!node.roles && !node.id.isEmpty() && similarNode != m_extendedPlan.nodes.end())
+            node.roles = similarNode->roles;
+        if (!node.roles && m_extendedPlan.pattern == Pattern::MinimumHa)
+            node.roles = suggestedNode(m_extendedPlan, nullptr).roles;
+        const NodePlan templateNode = templateNodeFor(m_extendedPlan, node.roles);
+        const bool hasHostNameAddress = isHostName(node.ip) && !isIpv4(node.ip);
         if (node.id.isEmpty())
-            node.id = isNamed ? node.ip.section(u'.', 0, 0) : neighbour.id;
+            node.id = hasHostNameAddress ? node.ip.section(u'.', 0, 0) : templateNode.id;
         if (node.id.isEmpty())
             node.id = u"node1"_s;
-        while (m_byId.contains(node.id.toLower()))
-            node.id = countedUp(node.id, 1);
-        deriveNames(m_grown, neighbour, node);
+        while (m_indexById.contains(node.id.toLower()))
+            node.id = incrementedName(node.id, 1);
+        deriveNames(m_extendedPlan, templateNode, node);
     }
 
-    ClusterPlan m_grown; ///< with the nodes so far
+    ClusterPlan m_extendedPlan; ///< A copy of the plan plus the nodes added by earlier rows.
     const NodePaste &m_paste;
-    QHash<QString, qsizetype> m_byId;
-    QSet<qsizetype> m_taken;
-    bool m_fillsGaps = false;
+    /// The index of each node, keyed by lower-case node ID.
+    QHash<QString, qsizetype> m_indexById;
+    QSet<qsizetype> m_usedIndexes;
+    bool m_hasNodesWithoutAddress = false;
 };
 
-/// Gives nodes that had no address until now ports that are free on their machine.
-void placeNodes(const ClusterPlan &plan, const ProductProfile *profile, const NodePaste &paste,
-                QList<PastedNode> &pasted)
+/// Assigns ports that are free on the node's host to new nodes and to nodes that had no address.
+/// Ports that were pasted are not changed.
+void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile, const NodePaste &paste,
+                     QList<PastedNode> &pasted)
 {
-    ClusterPlan rest = plan;
-    QList<PastedNode *> placed;
-    QSet<qsizetype> moved;
-    for (PastedNode &one : pasted) {
-        const bool isNew = one.index >= plan.nodes.size();
-        if (!one.problem.isEmpty())
+    ClusterPlan settledPlan = plan;
+    QList<PastedNode *> nodesNeedingPorts;
+    QSet<qsizetype> indexesNeedingPorts;
+    for (PastedNode &pastedNode : pasted) {
+        const bool isNew = pastedNode.index >= plan.nodes.size();
+        if (!pastedNode.skipReason.isEmpty())
             continue;
-        if (isNew || plan.nodes[one.index].ip.isEmpty()) {
-            placed.append(&one);
-            moved.insert(one.index);
+        if (isNew || plan.nodes[pastedNode.index].ip.isEmpty()) {
+            nodesNeedingPorts.append(&pastedNode);
+            indexesNeedingPorts.insert(pastedNode.index);
         } else {
-            rest.nodes[one.index] = one.node;
+            settledPlan.nodes[pastedNode.index] = pastedNode.node;
         }
     }
-    QSet<QString> machines;
-    for (qsizetype i = rest.nodes.size() - 1; i >= 0; --i) {
-        if (moved.contains(i))
-            rest.nodes.removeAt(i);
+    QSet<QString> usedAddresses;
+    for (qsizetype i = settledPlan.nodes.size() - 1; i >= 0; --i) {
+        if (indexesNeedingPorts.contains(i))
+            settledPlan.nodes.removeAt(i);
         else
-            machines.insert(rest.nodes[i].ip);
+            usedAddresses.insert(settledPlan.nodes[i].ip);
     }
-    FreePorts ports(rest, profile);
-    for (PastedNode *one : placed) {
-        NodePlan chosen = one->node;
-        ports.place(chosen);
-        const bool isAlone = !machines.contains(chosen.ip) && one->index < plan.nodes.size();
-        machines.insert(chosen.ip);
-        if (isAlone)
-            continue; // its ports are as they were
+    FreePorts ports(settledPlan, profile);
+    for (PastedNode *pastedNode : nodesNeedingPorts) {
+        NodePlan withFreePorts = pastedNode->node;
+        ports.place(withFreePorts);
+        const bool keepsPorts =
+            !usedAddresses.contains(withFreePorts.ip) && pastedNode->index < plan.nodes.size();
+        usedAddresses.insert(withFreePorts.ip);
+        if (keepsPorts)
+            continue; // An existing node that is alone on its host needs no new ports.
         if (!paste.hasColumn(NodeColumn::Port))
-            one->node.port = chosen.port;
+            pastedNode->node.port = withFreePorts.port;
         if (!paste.hasColumn(NodeColumn::Offset))
-            one->node.portOffset = chosen.portOffset;
+            pastedNode->node.portOffset = withFreePorts.portOffset;
     }
 }
 
 } // namespace
 
-std::optional<Roles> rolesIn(const QString &text)
+std::optional<Roles> parseRoles(const QString &text)
 {
     static const QRegularExpression separators(u"[\\s,;+/&]+"_s);
     Roles roles;
@@ -269,15 +279,15 @@ std::optional<Roles> rolesIn(const QString &text)
     return roles;
 }
 
-QList<QStringList> pastedCells(const QString &text)
+QList<QStringList> parseClipboardCells(const QString &text)
 {
     const QChar separator = text.contains(u'\t') ? u'\t' : u',';
     QList<QStringList> lines(1);
     QString cell;
-    for (qsizetype at = 0; at < text.size(); ++at) {
-        const QChar c = text[at];
+    for (qsizetype position = 0; position < text.size(); ++position) {
+        const QChar c = text[position];
         if (c == u'"' && cell.trimmed().isEmpty())
-            cell = takeQuoted(text, at);
+            cell = readQuotedCell(text, position);
         else if (c == separator || c == u'\n')
             lines.last().append(std::exchange(cell, {}).trimmed());
         else if (c != u'\r')
@@ -291,79 +301,81 @@ QList<QStringList> pastedCells(const QString &text)
     return lines;
 }
 
-const QList<PasteTarget> &pasteGoals()
+const QList<PasteTarget> &allPasteTargets()
 {
-    static const QList<PasteTarget> goals = [] {
-        QList<PasteTarget> all{{}, {NodeColumn::Id}, {.isRoles = true}};
+    static const QList<PasteTarget> targets = [] {
+        QList<PasteTarget> all{{}, {NodeColumn::Id}, {.isRoleList = true}};
         for (int i = 1; i < kNodeColumnCount; ++i) {
             if (static_cast<NodeColumn>(i) != NodeColumn::Https)
                 all.append({static_cast<NodeColumn>(i)});
         }
         return all;
     }();
-    return goals;
+    return targets;
 }
 
-QString pasteGoalTitle(const PasteTarget &goal)
+QString pasteTargetTitle(const PasteTarget &target)
 {
-    if (goal.isRoles)
+    if (target.isRoleList)
         return Text::tr("Roles");
-    return goal.column ? columnTitle(*goal.column) : Text::tr("Skip");
+    return target.column ? columnTitle(*target.column) : Text::tr("Skip");
 }
 
-NodePaste readPaste(const ClusterPlan &plan, QList<QStringList> cells)
+NodePaste analysePaste(const ClusterPlan &plan, QList<QStringList> cells)
 {
     NodePaste paste;
-    const QStringList first = cells.value(0);
+    const QStringList firstRow = cells.value(0);
     qsizetype columns = 0;
     for (const QStringList &row : std::as_const(cells))
         columns = std::max(columns, row.size());
-    const auto known = std::ranges::count_if(
-        first, [](const QString &cell) { return goalNamed(cell).has_value(); });
-    paste.hasTitles = known > 0 && (known > 1 || known == first.size());
+    const auto knownTitleCount = std::ranges::count_if(
+        firstRow, [](const QString &cell) { return targetForTitle(cell).has_value(); });
+    paste.hasTitles =
+        knownTitleCount > 0 && (knownTitleCount > 1 || knownTitleCount == firstRow.size());
     if (paste.hasTitles)
         cells.removeFirst();
     paste.rows = cells;
     for (qsizetype i = 0; i < columns; ++i) {
-        const QString title = paste.hasTitles ? first.value(i) : QString();
+        const QString title = paste.hasTitles ? firstRow.value(i) : QString();
         paste.titles.append(title.isEmpty() ? Text::tr("column %1").arg(i + 1) : title);
         if (!paste.hasTitles)
             continue;
-        const PasteTarget goal = goalNamed(title).value_or(PasteTarget());
-        const bool isComputed = goal.column == NodeColumn::Https;
-        paste.goals.append(isComputed || paste.goals.contains(goal) ? PasteTarget() : goal);
+        const PasteTarget target = targetForTitle(title).value_or(PasteTarget());
+        const bool isComputed = target.column == NodeColumn::Https;
+        paste.targets.append(isComputed || paste.targets.contains(target) ? PasteTarget() : target);
     }
     if (!paste.hasTitles)
-        paste.goals = guessGoals(plan, paste);
-    // Without names and gaps to fill, as many rows as nodes are their new values.
-    paste.changesNodes =
+        paste.targets = guessTargets(plan, paste);
+    // Update existing nodes if the rows have names, if there is exactly one row per node, or if a
+    // node still lacks an address. Otherwise, the rows are most likely additional nodes.
+    paste.updatesExistingNodes =
         paste.hasColumn(NodeColumn::Id) || paste.rows.size() == plan.nodes.size() ||
         std::ranges::any_of(plan.nodes, [](const NodePlan &node) { return node.ip.isEmpty(); });
     return paste;
 }
 
-QList<PastedNode> pastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
-                              const NodePaste &paste)
+QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+                                     const NodePaste &paste)
 {
     PasteReader reader(plan, paste);
     QList<PastedNode> pasted;
     for (const QStringList &row : paste.rows)
         pasted.append(reader.read(row));
-    placeNodes(plan, profile, paste, pasted);
+    assignFreePorts(plan, profile, paste, pasted);
     return pasted;
 }
 
-QList<int> putNodes(ClusterPlan &plan, const QList<PastedNode> &nodes)
+QList<int> applyPastedNodes(ClusterPlan &plan, const QList<PastedNode> &nodes)
 {
     QList<int> rows;
-    for (const PastedNode &one : nodes) {
-        if (!one.problem.isEmpty())
+    for (const PastedNode &pastedNode : nodes) {
+        if (!pastedNode.skipReason.isEmpty())
             continue;
-        if (one.index < plan.nodes.size())
-            plan.nodes[one.index] = one.node;
+        if (pastedNode.index < plan.nodes.size())
+            plan.nodes[pastedNode.index] = pastedNode.node;
         else
-            plan.nodes.append(one.node);
-        rows.append(static_cast<int>(one.index));
+            plan.nodes.append(pastedNode.node);
+        rows.append(static_cast<int>(pastedNode.index));
     }
     return rows;
 }

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Turns rows copied from a spreadsheet into nodes. NodeActions parses the clipboard, PastePopover
+/// lets the user review the result, and applyPastedNodes() finally changes the plan.
 #include "nodes/nodecolumns.h"
 #include "plan/clusterplan.h"
 #include "profile/productprofile.h"
@@ -12,48 +15,60 @@
 
 namespace das {
 
-/// Rows of cells as a spreadsheet puts them on the clipboard: separated by tabs, or by commas where
-/// there is no tab; cells may be quoted. Empty lines are left out.
-QList<QStringList> pastedCells(const QString &text);
+/// Splits clipboard text into rows of trimmed cells. Cells are separated by tabs, or by commas if
+/// the text has no tab, and may be quoted as in CSV. Empty rows are dropped.
+QList<QStringList> parseClipboardCells(const QString &text);
 
-/// What a pasted column holds: a column of the table, all roles as words ("receiver, indexer"), or
-/// nothing that is of use.
+/// The destination of a pasted column: either one column of the node table, or the node's roles
+/// written as a list ("receiver, indexer"). A default-constructed target skips the column.
 struct PasteTarget {
     std::optional<NodeColumn> column = std::nullopt;
-    bool isRoles = false;
+    bool isRoleList = false;
 
     bool operator==(const PasteTarget &) const = default;
 };
-/// "receiver, indexer" as roles.
-std::optional<Roles> rolesIn(const QString &text);
-/// All that can be chosen, "left out" first.
-const QList<PasteTarget> &pasteGoals();
-QString pasteGoalTitle(const PasteTarget &goal);
+/// Parses a list of role names such as "receiver, indexer". Returns std::nullopt if any word is not
+/// a role name.
+std::optional<Roles> parseRoles(const QString &text);
+/// Returns all targets that the user can choose for a pasted column, starting with "Skip".
+const QList<PasteTarget> &allPasteTargets();
+QString pasteTargetTitle(const PasteTarget &target);
 
-/// Rows that are to become nodes, and what is known of their columns.
+/// The pasted rows, together with the settings that control how they become nodes.
 struct NodePaste {
-    QStringList titles; ///< of the columns: the first line, or "column 1"
+    /// The header of each pasted column: the text of the title row, or a label such as "column 1".
+    QStringList titles;
+    /// Whether the first pasted row was recognized as a title row.
     bool hasTitles = false;
+    /// The pasted cells without the title row.
     QList<QStringList> rows;
-    QList<PasteTarget> goals; ///< of the columns
-    bool changesNodes = true; ///< that are there; else each row is a new one
+    /// The destination of each pasted column.
+    QList<PasteTarget> targets;
+    /// Whether rows may update existing nodes. If false, every row adds a new node.
+    bool updatesExistingNodes = true;
 
-    bool hasColumn(NodeColumn column) const { return goals.contains(PasteTarget{column}); }
+    bool hasColumn(NodeColumn column) const { return targets.contains(PasteTarget{column}); }
 };
-/// Tells the columns by their titles, else by what stands in them.
-NodePaste readPaste(const ClusterPlan &plan, QList<QStringList> cells);
+/// Detects a title row and chooses a target for each pasted column. Without a title row, the
+/// targets are guessed from the cell contents.
+NodePaste analysePaste(const ClusterPlan &plan, QList<QStringList> cells);
 
-/// What becomes of a pasted row.
+/// The node that results from one pasted row.
 struct PastedNode {
-    qsizetype index = 0; ///< in the plan; from its end on it is a new node
+    /// The index in ClusterPlan::nodes. An index past the last existing node means a new node.
+    qsizetype index = 0;
     NodePlan node;
-    QString problem = {}; ///< why the row is left out
+    /// A message that explains why the row is skipped. Empty if the row is valid.
+    QString skipReason = {};
 };
-/// Rows with a name go to the node of that name, others to the nodes that have no address yet, in
-/// order. What was not copied of a new node is derived from its name and from the other nodes.
-QList<PastedNode> pastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
-                              const NodePaste &paste);
-/// Puts them into the plan and returns their rows.
-QList<int> putNodes(ClusterPlan &plan, const QList<PastedNode> &nodes);
+/// Returns the node that each pasted row would produce, without changing the plan.
+///
+/// If the paste may update existing nodes, a row with a name updates the node of that name. Rows
+/// without a name fill the nodes that have no address in order, or all nodes if each has an
+/// address. The missing values of a new node are derived from its name and from the other nodes.
+QList<PastedNode> previewPastedNodes(const ClusterPlan &plan, const ProductProfile *profile,
+                                     const NodePaste &paste);
+/// Updates or appends `nodes` in the plan, except for skipped rows. Returns the affected rows.
+QList<int> applyPastedNodes(ClusterPlan &plan, const QList<PastedNode> &nodes);
 
 } // namespace das

@@ -30,18 +30,18 @@ namespace das {
 
 namespace {
 
-const QStringList kNameProbes{u"hosts"_s};
+const QStringList kHostNameProbes{u"hosts"_s};
 const QStringList kAdvancedKeys{u"cluster"_s, u"spark"_s, u"eventProcessor"_s};
-constexpr int kAdvancedTab = 2; ///< after those of NodeView
+constexpr int kAdvancedTab = 2; ///< The Advanced tab follows the two NodeView tabs.
 
-QToolButton *addTool(QLayout *tools, QAction *action, bool hasWords)
+QToolButton *addToolButton(QLayout *tools, QAction *action, bool showsText)
 {
     auto *button = new QToolButton;
     button->setObjectName(action->objectName() + u"Button"_s);
     button->setAutoRaise(true);
     button->setDefaultAction(action);
     button->setFocusPolicy(Qt::TabFocus);
-    button->setToolButtonStyle(hasWords ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    button->setToolButtonStyle(showsText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
     button->setAccessibleName(withoutShortcut(action->text()));
     tools->addWidget(button);
     return button;
@@ -57,33 +57,34 @@ NodesPage::NodesPage(PlanSession &session)
       m_actions(new NodeActions(session, *m_model, *m_table)),
       m_tabs(newTabBar(u"nodesViewTabs"_s, tr("View"),
                        {tr("Roles and ports"), tr("Names and paths"), tr("Advanced")})),
-      // The pattern may be one of fewer nodes.
-      m_issues(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
-      m_range(new AddRangePopover(session, this)),
-      m_names(ConnectionTests::of(session))
+      // Include issues of the deployment pattern, which may not fit the number of nodes.
+      m_issueStrip(newIssueStrip({u"nodes"_s, u"pattern"_s}, u"nodesFindings"_s)),
+      m_rangePopover(new AddRangePopover(session, this)),
+      m_connectionTests(ConnectionTests::of(session))
 {
-    auto *top = new QVBoxLayout;
-    top->setSpacing(0); // the tabs sit on the table
-    top->addWidget(buildTools());
-    top->addWidget(m_table, 1);
-    body()->addLayout(top, 1);
-    body()->addWidget(m_issues);
+    auto *tableLayout = new QVBoxLayout;
+    tableLayout->setSpacing(0); // The tabs must touch the top edge of the table.
+    tableLayout->addWidget(buildToolRow());
+    tableLayout->addWidget(m_table, 1);
+    body()->addLayout(tableLayout, 1);
+    body()->addWidget(m_issueStrip);
     buildEmptyState();
     connect(m_tabs, &QTabBar::currentChanged, this, &NodesPage::showTab);
     connect(m_table, &NodeTable::viewChanged, this,
             [this](NodeView view) { m_tabs->setCurrentIndex(static_cast<int>(view)); });
-    connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPaste);
-    connect(&m_names, &ConnectionTests::changed, this, &NodesPage::showNameTest);
-    connect(m_actions->addByRange(), &QAction::triggered, this, &NodesPage::openRange);
-    connect(m_range, &AddRangePopover::accepted, m_actions, &NodeActions::addNodes);
-    connect(m_range, &Popover::closed, this, [this] { m_rangeButton->setDown(false); });
+    connect(m_actions, &NodeActions::rowsPasted, this, &NodesPage::openPastePopover);
+    connect(&m_connectionTests, &ConnectionTests::changed, this,
+            &NodesPage::showHostNameTestResults);
+    connect(m_actions->addByRangeAction(), &QAction::triggered, this, &NodesPage::openRangePopover);
+    connect(m_rangePopover, &AddRangePopover::accepted, m_actions, &NodeActions::addNodes);
+    connect(m_rangePopover, &Popover::closed, this, [this] { m_rangeButton->setDown(false); });
     setTabOrder(m_tabs, m_table);
-    m_issues->giveWayTo(*m_table);
-    m_form = addForm(top);
+    m_issueStrip->giveWayTo(*m_table);
+    m_form = addForm(tableLayout);
     m_form->addGap();
     m_form->hide();
     addAdvancedRows();
-    showNameTest();
+    showHostNameTestResults();
 }
 
 StepStatus NodesPage::status() const
@@ -95,18 +96,18 @@ StepStatus NodesPage::status() const
     return {.summary = nodes, .subject = nodes};
 }
 
-bool NodesPage::focusWhere(const QString &where)
+bool NodesPage::focusWhere(const QString &planKey)
 {
-    if (!isUnder(where, prefixes()))
+    if (!isUnder(planKey, prefixes()))
         return false;
-    if (isUnder(where, kAdvancedKeys)) {
+    if (isUnder(planKey, kAdvancedKeys)) {
         m_tabs->setCurrentIndex(kAdvancedTab);
-        return PlanPage::focusWhere(where);
+        return PlanPage::focusWhere(planKey);
     }
     if (m_tabs->currentIndex() == kAdvancedTab)
         m_tabs->setCurrentIndex(0);
     m_table->setFocus(Qt::OtherFocusReason);
-    m_table->goTo(m_model->cellOf(where));
+    m_table->goToCell(m_model->cellForKey(planKey));
     return true;
 }
 
@@ -123,82 +124,84 @@ QString NodesPage::helpText() const
 void NodesPage::load(const ClusterPlan &plan)
 {
     m_model->sync();
-    const auto isEmpty = [&plan](QString NodePlan::*member) {
+    const auto isEmptyOnAllNodes = [&plan](QString NodePlan::*member) {
         return std::ranges::all_of(plan.nodes, &QString::isEmpty, member);
     };
-    QList<NodeColumn> unused;
-    if (plan.databases.local.isEmbedded && isEmpty(&NodePlan::database))
-        unused.append(NodeColumn::Database);
-    if (isEmpty(&NodePlan::like) && isEmpty(&NodePlan::snapshot))
-        unused.append(NodeColumn::Like);
-    m_table->setUnused(unused);
-    m_empty->setVisible(plan.nodes.isEmpty());
-    m_actions->refresh();
+    QList<NodeColumn> unusedColumns;
+    if (plan.databases.local.isEmbedded && isEmptyOnAllNodes(&NodePlan::database))
+        unusedColumns.append(NodeColumn::Database);
+    if (isEmptyOnAllNodes(&NodePlan::like) && isEmptyOnAllNodes(&NodePlan::snapshot))
+        unusedColumns.append(NodeColumn::Like);
+    m_table->setUnusedColumns(unusedColumns);
+    m_emptyState->setVisible(plan.nodes.isEmpty());
+    m_actions->updateEnabledState();
     m_form->load(plan);
-    // Only where HA mode has it (facts: event processing, state).
+    // Offer persistence only if the product supports it in HA mode
+    // (facts: event processing, state).
     const ProductProfile *profile = session().profile();
-    m_persistence->setVisible(profile != nullptr && profile->traits.haPersistence);
-    const auto analyzers = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
-    m_analyzers->setText(tr("of %n analyzers", nullptr, analyzers));
-    showTabStates();
+    m_persistenceRow->setVisible(profile != nullptr && profile->traits.haPersistence);
+    const auto analyzerCount = static_cast<int>(plan.nodesWith(Role::Analyzer).size());
+    m_analyzerCountLabel->setText(tr("of %n analyzers", nullptr, analyzerCount));
+    updateTabIcons();
 }
 
 void NodesPage::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Paste) && m_table->isVisible())
-        m_actions->pasteRows()->trigger();
+        m_actions->pasteAction()->trigger();
     else
         PlanPage::keyPressEvent(event);
 }
 
-QWidget *NodesPage::buildTools()
+QWidget *NodesPage::buildToolRow()
 {
     const Grid grid(this);
     auto *row = new ToolRow;
     auto *tools = newLayout<QHBoxLayout>(row, 0);
-    m_addButton = addTool(tools, m_actions->add(), true);
+    m_addButton = addToolButton(tools, m_actions->addNodeAction(), true);
     tools->addSpacing(grid.g(1.0 / 6));
-    m_rangeButton = addTool(tools, m_actions->addByRange(), true);
+    m_rangeButton = addToolButton(tools, m_actions->addByRangeAction(), true);
     tools->addSpacing(grid.g(1.0 / 6));
     tools->addWidget(newSeparator());
     tools->addSpacing(grid.g(1.0 / 6));
-    for (QAction *action : m_actions->ofRows())
-        addTool(tools, action, false);
-    QToolButton *fill = addTool(tools, m_actions->fill(), false);
-    // Ctrl with the button copies only; with the keys Ctrl+D it is pressed anyway.
-    disconnect(fill, nullptr, m_actions->fill(), nullptr);
-    connect(fill, &QToolButton::clicked, this, [this] {
+    for (QAction *action : m_actions->rowActions())
+        addToolButton(tools, action, false);
+    QToolButton *fillButton = addToolButton(tools, m_actions->fillAction(), false);
+    // Ctrl+click copies values without incrementing them. The action itself cannot check for Ctrl,
+    // because Ctrl is always held down for its shortcut Ctrl+D.
+    disconnect(fillButton, nullptr, m_actions->fillAction(), nullptr);
+    connect(fillButton, &QToolButton::clicked, this, [this] {
         m_actions->fillDown(QApplication::keyboardModifiers().testFlag(Qt::ControlModifier));
     });
-    m_test = newToolButton(u"plug"_s, tr("Test host names"), u"testNamesButton"_s);
-    m_test->setText(tr("Test host names"));
-    m_test->setFocusPolicy(Qt::TabFocus);
-    connect(m_test, &QToolButton::clicked, this, &NodesPage::testConnections);
-    tools->addWidget(m_test);
+    m_testButton = newToolButton(u"plug"_s, tr("Test host names"), u"testNamesButton"_s);
+    m_testButton->setText(tr("Test host names"));
+    m_testButton->setFocusPolicy(Qt::TabFocus);
+    connect(m_testButton, &QToolButton::clicked, this, &NodesPage::testConnections);
+    tools->addWidget(m_testButton);
     tools->addStretch();
     tools->addWidget(m_tabs, 0, Qt::AlignBottom);
-    row->setWithWords({m_test, m_rangeButton, m_addButton});
+    row->setWithWords({m_testButton, m_rangeButton, m_addButton});
     return row;
 }
 
 void NodesPage::buildEmptyState()
 {
-    m_empty =
+    m_emptyState =
         new EmptyState(u"server"_s, tr("No nodes"),
                        tr("Add a node or a range of nodes, or paste rows from a spreadsheet."),
                        m_table->viewport());
     const auto addButton = [this](QAction *action, const QString &name) {
         QPushButton *button = newButton(withoutShortcut(action->text()), name);
         button->setIcon(action->icon());
-        m_empty->buttons()->addWidget(button);
+        m_emptyState->buttons()->addWidget(button);
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
     };
-    addButton(m_actions->add(), u"emptyAddNodeButton"_s);
-    addButton(m_actions->addByRange(), u"emptyAddByRangeButton"_s);
-    addButton(m_actions->pasteRows(), u"emptyPasteButton"_s);
+    addButton(m_actions->addNodeAction(), u"emptyAddNodeButton"_s);
+    addButton(m_actions->addByRangeAction(), u"emptyAddByRangeButton"_s);
+    addButton(m_actions->pasteAction(), u"emptyPasteButton"_s);
 }
 
-/// Values that all nodes share and that few people change.
+/// Adds the fields of the Advanced tab: cluster-wide settings that few users change.
 void NodesPage::addAdvancedRows()
 {
     FormRow *row = m_form->addRow();
@@ -207,7 +210,7 @@ void NodesPage::addAdvancedRows()
 
     row = m_form->addRow();
     row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
-    m_analyzers = row->addText(u"sparkAnalyzersLabel"_s);
+    m_analyzerCountLabel = row->addText(u"sparkAnalyzersLabel"_s);
     row->setExplanation(
         tr("One master is active, the others are on standby. Use at most one per analyzer."));
 
@@ -215,9 +218,10 @@ void NodesPage::addAdvancedRows()
     row->addLine({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
-    m_persistence = m_form->addRow();
-    m_persistence->addCheck(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
-    m_persistence->setExplanation(tr("Receivers in HA mode resume their queries after a restart."));
+    m_persistenceRow = m_form->addRow();
+    m_persistenceRow->addCheck(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
+    m_persistenceRow->setExplanation(
+        tr("Receivers in HA mode resume their queries after a restart."));
 
     row = m_form->addRow();
     row->addCheck(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
@@ -225,7 +229,7 @@ void NodesPage::addAdvancedRows()
                            "keystore password."));
 }
 
-/// "Advanced" is a form in the place of the table and its tools.
+/// Switches to `tab`. The Advanced tab replaces the table and its tool buttons with a form.
 void NodesPage::showTab(int tab)
 {
     const bool isTable = tab != kAdvancedTab;
@@ -236,34 +240,38 @@ void NodesPage::showTab(int tab)
     m_form->setVisible(!isTable);
     if (isTable)
         m_table->setView(static_cast<NodeView>(tab));
-    showTabStates();
+    updateTabIcons();
 }
 
-void NodesPage::openRange()
+void NodesPage::openRangePopover()
 {
     const int row = m_table->currentIndex().row();
-    m_range->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), m_rangeButton);
+    m_rangePopover->openFor(row >= 0 ? plan().nodes[row].roles : Roles(), m_rangeButton);
     m_rangeButton->setDown(true);
 }
 
-/// The tab that is not seen says that something is wrong there.
-void NodesPage::showTabStates()
+/// Shows an icon on each inactive tab that contains an error or a warning.
+void NodesPage::updateTabIcons()
 {
-    const QList<Issue> advanced = session().issuesUnder(kAdvancedKeys); // errors first
-    const Severity ofAdvanced = advanced.isEmpty() ? Severity::Hint : advanced.first().severity;
+    const QList<Issue> advancedIssues = session().issuesUnder(kAdvancedKeys); // Errors come first.
+    const Severity advancedSeverity =
+        advancedIssues.isEmpty() ? Severity::Hint : advancedIssues.first().severity;
     for (int tab = 0; tab < m_tabs->count(); ++tab) {
-        const std::optional<Severity> worst =
-            tab == kAdvancedTab ? ofAdvanced : m_model->worstIn(static_cast<NodeView>(tab));
-        const bool tells = worst && *worst != Severity::Hint && tab != m_tabs->currentIndex();
-        m_tabs->setTabIcon(tab, tells ? icon(iconNameOf(*worst)) : QIcon());
+        const std::optional<Severity> worstSeverity =
+            tab == kAdvancedTab ? advancedSeverity
+                                : m_model->worstSeverityIn(static_cast<NodeView>(tab));
+        const bool showsIcon =
+            worstSeverity && *worstSeverity != Severity::Hint && tab != m_tabs->currentIndex();
+        m_tabs->setTabIcon(tab, showsIcon ? icon(iconNameOf(*worstSeverity)) : QIcon());
     }
 }
 
-/// Nodes may know names that this computer does not: what it cannot resolve is a hint.
-void NodesPage::showNameTest()
+/// Shows the results of the host name test. A name that this computer cannot resolve is only a
+/// hint, because the nodes may be able to resolve it.
+void NodesPage::showHostNameTestResults()
 {
     QList<Issue> issues;
-    for (const ProbeReport &report : m_names.reports(kNameProbes)) {
+    for (const ProbeReport &report : m_connectionTests.reports(kHostNameProbes)) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
         issues.append({.id = u"name-test"_s,
@@ -272,29 +280,29 @@ void NodesPage::showNameTest()
                        .message = report.target + u": "_s + report.summary,
                        .fix = {.label = report.hint}});
     }
-    m_issues->setFurtherIssues(issues);
-    const ConnectionCounts counts = m_names.counts(kNameProbes);
-    m_test->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
+    m_issueStrip->setFurtherIssues(issues);
+    const ConnectionCounts counts = m_connectionTests.counts(kHostNameProbes);
+    m_testButton->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
     const QString state = progressText(counts, counts.targets - counts.running, counts.targets,
                                        tr("Nothing was changed."));
-    m_test->setToolTip(state.isEmpty()
-                           ? tr("Test whether this computer resolves the host names (Ctrl+T)")
-                           : state);
+    m_testButton->setToolTip(state.isEmpty()
+                                 ? tr("Test whether this computer resolves the host names (Ctrl+T)")
+                                 : state);
     emit statusChanged();
 }
 
 void NodesPage::testConnections()
 {
-    m_names.start(kNameProbes);
+    m_connectionTests.start(kHostNameProbes);
 }
 
-void NodesPage::openPaste(const QList<QStringList> &cells)
+void NodesPage::openPastePopover(const QList<QStringList> &cells)
 {
-    if (m_paste == nullptr) {
-        m_paste = new PastePopover(session(), this);
-        connect(m_paste, &PastePopover::accepted, m_actions, &NodeActions::putNodes);
+    if (m_pastePopover == nullptr) {
+        m_pastePopover = new PastePopover(session(), this);
+        connect(m_pastePopover, &PastePopover::accepted, m_actions, &NodeActions::applyPastedNodes);
     }
-    m_paste->openFor(cells, m_addButton, m_table->width());
+    m_pastePopover->openFor(cells, m_addButton, m_table->width());
 }
 
 } // namespace das

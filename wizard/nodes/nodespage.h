@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Declares the wizard's Nodes page, which window/pagetable.cpp creates. The page combines
+/// NodeTableModel, NodeTable and NodeActions with the popovers for ranges and pasted rows.
 #include "page/planpage.h"
 
 class QLabel;
@@ -18,7 +21,7 @@ class NodeTable;
 class NodeTableModel;
 class PastePopover;
 
-/// The nodes of the cluster as a table: what each does, where it stands, how it is called.
+/// The wizard page on which the user edits the roles, addresses, ports and names of all nodes.
 class NodesPage : public PlanPage {
     Q_OBJECT
 
@@ -27,7 +30,7 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
-    bool focusWhere(const QString &where) override;
+    bool focusWhere(const QString &planKey) override;
     void testConnections() override;
 
 protected:
@@ -35,30 +38,30 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    QWidget *buildTools();
+    QWidget *buildToolRow();
     void buildEmptyState();
     void addAdvancedRows();
     void showTab(int tab);
-    void openRange();
-    void showTabStates();
-    void showNameTest();
-    void openPaste(const QList<QStringList> &cells);
+    void openRangePopover();
+    void updateTabIcons();
+    void showHostNameTestResults();
+    void openPastePopover(const QList<QStringList> &cells);
 
     NodeTableModel *m_model;
     NodeTable *m_table;
     NodeActions *m_actions;
     QTabBar *m_tabs;
-    IssueStrip *m_issues;
-    AddRangePopover *m_range;
-    PastePopover *m_paste = nullptr; ///< once something was pasted
-    ConnectionTests &m_names;
-    EmptyState *m_empty = nullptr;
+    IssueStrip *m_issueStrip;
+    AddRangePopover *m_rangePopover;
+    PastePopover *m_pastePopover = nullptr; ///< Created on the first paste.
+    ConnectionTests &m_connectionTests;
+    EmptyState *m_emptyState = nullptr;
     QToolButton *m_addButton = nullptr;
     QToolButton *m_rangeButton = nullptr;
-    QToolButton *m_test = nullptr;
+    QToolButton *m_testButton = nullptr;
     Form *m_form = nullptr;
-    QLabel *m_analyzers = nullptr;
-    FormRow *m_persistence = nullptr;
+    QLabel *m_analyzerCountLabel = nullptr;
+    FormRow *m_persistenceRow = nullptr;
 };
 
 } // namespace das

@@ -18,15 +18,16 @@ namespace das {
 
 namespace {
 
-bool canHaveIcon(NodeColumn column)
+bool reservesIconSpace(NodeColumn column)
 {
-    // Names are of any length: there the icon costs a few letters, and the home keeps its room.
+    // Name columns reserve no space for an issue icon: their text is elided instead, which leaves
+    // more width for the installation folder.
     return column == NodeColumn::Address || column == NodeColumn::Port;
 }
 
 } // namespace
 
-NodeTable::NodeTable(NodeTableModel &nodes) : m_nodes(nodes), m_cells(new NodeDelegate(this))
+NodeTable::NodeTable(NodeTableModel &nodes) : m_model(nodes), m_delegate(new NodeDelegate(this))
 {
     setObjectName(u"nodesTable"_s);
     setAccessibleName(tr("Nodes"));
@@ -38,16 +39,16 @@ NodeTable::NodeTable(NodeTableModel &nodes) : m_nodes(nodes), m_cells(new NodeDe
     setEditTriggers(DoubleClicked | EditKeyPressed | AnyKeyPressed);
     setTabKeyNavigation(false);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setItemDelegate(m_cells);
+    setItemDelegate(m_delegate);
     buildHeaders();
     connect(&nodes, &QAbstractItemModel::dataChanged, this, [this] {
         if (m_view == NodeView::NamesAndFolders)
-            sizeColumns();
+            updateColumnWidths();
     });
     followItemViewPalette(*this);
     applyPalette();
-    applyGrid();
-    showColumns();
+    updateMetrics();
+    updateColumnVisibility();
 }
 
 void NodeTable::setView(NodeView view)
@@ -57,21 +58,21 @@ void NodeTable::setView(NodeView view)
     m_view = view;
     const int row = currentIndex().row();
     const QList<int> rows = selectedRows();
-    showColumns();
-    // The same rows stay selected; the current cell is one that can be seen.
+    updateColumnVisibility();
+    // If the current cell is now hidden, move it to the ID column and keep the rows selected.
     if (row >= 0 && isColumnHidden(currentIndex().column())) {
         if (rows.size() > 1)
             selectRows(rows);
         else
-            setCurrentIndex(m_nodes.cell(row, NodeColumn::Id));
+            setCurrentIndex(m_model.cell(row, NodeColumn::Id));
     }
     emit viewChanged(view);
 }
 
-void NodeTable::setUnused(const QList<NodeColumn> &columns)
+void NodeTable::setUnusedColumns(const QList<NodeColumn> &columns)
 {
-    if (std::exchange(m_unused, columns) != columns)
-        showColumns();
+    if (std::exchange(m_unusedColumns, columns) != columns)
+        updateColumnVisibility();
 }
 
 QList<int> NodeTable::selectedRows() const
@@ -91,14 +92,14 @@ void NodeTable::selectRows(const QList<int> &rows)
         return;
     QItemSelection selection;
     for (const int row : rows)
-        selection.select(m_nodes.index(row, 0), m_nodes.index(row, kNodeColumnCount - 1));
-    scrollTo(m_nodes.cell(rows.last(), NodeColumn::Id));
-    selectionModel()->setCurrentIndex(m_nodes.cell(rows.first(), NodeColumn::Id),
+        selection.select(m_model.index(row, 0), m_model.index(row, kNodeColumnCount - 1));
+    scrollTo(m_model.cell(rows.last(), NodeColumn::Id));
+    selectionModel()->setCurrentIndex(m_model.cell(rows.first(), NodeColumn::Id),
                                       QItemSelectionModel::NoUpdate);
     selectionModel()->select(selection, QItemSelectionModel::ClearAndSelect);
 }
 
-void NodeTable::goTo(const QModelIndex &cell)
+void NodeTable::goToCell(const QModelIndex &cell)
 {
     if (!cell.isValid())
         return;
@@ -121,26 +122,26 @@ QString NodeTable::selectedText() const
     const QList<int> rows = selectedRows();
     QList<NodeColumn> columns = usedColumns();
     const auto isSelected = [this](int row, NodeColumn column) {
-        return selectionModel()->isSelected(m_nodes.cell(row, column));
+        return selectionModel()->isSelected(m_model.cell(row, column));
     };
     columns.removeIf([&](NodeColumn column) {
         return std::ranges::none_of(rows, [&](int row) { return isSelected(row, column); });
     });
     QStringList lines;
-    const auto add = [&](const auto &textOf) {
+    const auto appendLine = [&](const auto &textOf) {
         QStringList cells;
         std::ranges::transform(columns, std::back_inserter(cells), textOf);
         lines.append(cells.join(u'\t'));
     };
     if (columns.size() > 1)
-        add(columnTitle); // which tells where they belong
+        appendLine(columnTitle); // The titles let a later paste identify the columns.
     for (const int row : rows) {
-        add([&](NodeColumn column) {
-            const QModelIndex cell = m_nodes.cell(row, column);
+        appendLine([&](NodeColumn column) {
+            const QModelIndex cell = m_model.cell(row, column);
             if (!isSelected(row, column))
                 return QString();
-            const bool isTicked = cell.data(Qt::CheckStateRole).toInt() == Qt::Checked;
-            return roleOf(column) ? (isTicked ? u"yes"_s : u"no"_s) : cell.data().toString();
+            const bool isChecked = cell.data(Qt::CheckStateRole).toInt() == Qt::Checked;
+            return roleOf(column) ? (isChecked ? u"yes"_s : u"no"_s) : cell.data().toString();
         });
     }
     return lines.join(u'\n');
@@ -160,7 +161,7 @@ void NodeTable::keyPressEvent(QKeyEvent *event)
 void NodeTable::closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint hint)
 {
     QTableView::closeEditor(editor, hint);
-    // What was typed into several rows can be typed into them again.
+    // Do not move down if several rows are selected, so that the user can edit them again.
     if (hint == QAbstractItemDelegate::SubmitModelCache && selectedRows().size() < 2)
         setCurrentIndex(moveCursor(MoveDown, Qt::NoModifier));
 }
@@ -168,14 +169,14 @@ void NodeTable::closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint 
 void NodeTable::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
-    sizeColumns();
+    updateColumnWidths();
 }
 
 void NodeTable::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        applyGrid();
+        updateMetrics();
     if (event->type() == QEvent::PaletteChange)
         applyPalette();
 }
@@ -183,15 +184,16 @@ void NodeTable::changeEvent(QEvent *event)
 void NodeTable::focusInEvent(QFocusEvent *event)
 {
     QTableView::focusInEvent(event);
-    // Tab into the table shows where one is.
+    // When the table gets keyboard focus, make a cell current so that the focus is visible.
     if (!currentIndex().isValid() && event->reason() != Qt::MouseFocusReason)
-        setCurrentIndex(m_nodes.index(0, 0));
+        setCurrentIndex(m_model.index(0, 0));
 }
 
 QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelIndex &index,
                                                                 const QEvent *event) const
 {
-    // A click on a box in one of several selected rows is meant for all of them.
+    // Clicking a role check box within a multi-row selection must not clear the selection, because
+    // the click toggles the role in all selected rows.
     const bool isMouse = event != nullptr && (event->type() == QEvent::MouseButtonPress ||
                                               event->type() == QEvent::MouseButtonRelease);
     if (isMouse && index.isValid() && roleOf(NodeTableModel::columnAt(index.column()))) {
@@ -205,22 +207,22 @@ QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelInde
 
 void NodeTable::buildHeaders()
 {
-    QHeaderView *columns = horizontalHeader();
-    columns->setHighlightSections(false);
-    columns->setSectionsMovable(false);
-    columns->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    QHeaderView *rows = verticalHeader();
-    rows->setHighlightSections(false);
-    rows->setSectionsClickable(true);
-    rows->setSectionsMovable(true);
-    rows->setSectionResizeMode(QHeaderView::Fixed);
-    rows->setToolTip(tr("Drag a number to move its row"));
-    connect(rows, &QHeaderView::sectionMoved, this, &NodeTable::putBack);
+    QHeaderView *columnHeader = horizontalHeader();
+    columnHeader->setHighlightSections(false);
+    columnHeader->setSectionsMovable(false);
+    columnHeader->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    QHeaderView *rowHeader = verticalHeader();
+    rowHeader->setHighlightSections(false);
+    rowHeader->setSectionsClickable(true);
+    rowHeader->setSectionsMovable(true);
+    rowHeader->setSectionResizeMode(QHeaderView::Fixed);
+    rowHeader->setToolTip(tr("Drag a number to move its row"));
+    connect(rowHeader, &QHeaderView::sectionMoved, this, &NodeTable::handleRowDrag);
 }
 
-void NodeTable::putBack(int /*logical*/, int from, int to)
+void NodeTable::handleRowDrag(int /*logical*/, int from, int to)
 {
-    // The plan's order changes, not the header's.
+    // Revert the header's own move: the rows are reordered by changing the plan instead.
     {
         const QSignalBlocker blocker(verticalHeader());
         verticalHeader()->moveSection(to, from);
@@ -228,7 +230,7 @@ void NodeTable::putBack(int /*logical*/, int from, int to)
     emit rowDragged(from, to);
 }
 
-void NodeTable::applyGrid()
+void NodeTable::updateMetrics()
 {
     const int height = Grid(this).g(5.0 / 3);
     verticalHeader()->setMinimumSectionSize(height);
@@ -237,55 +239,59 @@ void NodeTable::applyGrid()
     horizontalHeader()->setFixedHeight(height);
     horizontalHeader()->setTextElideMode(Qt::ElideRight);
     horizontalHeader()->setMinimumSectionSize(Grid(this).g(2));
-    sizeColumns();
+    updateColumnWidths();
 }
 
 void NodeTable::applyPalette()
 {
-    // The empty end of a row header is painted in its Window role.
-    QPalette rows = QApplication::palette();
-    rows.setColor(QPalette::Window, rows.color(QPalette::Active, QPalette::Base));
-    verticalHeader()->setPalette(rows);
+    // QHeaderView fills the area below the last row with the Window colour. Make it match the
+    // table.
+    QPalette rowHeaderPalette = QApplication::palette();
+    rowHeaderPalette.setColor(QPalette::Window,
+                              rowHeaderPalette.color(QPalette::Active, QPalette::Base));
+    verticalHeader()->setPalette(rowHeaderPalette);
     horizontalHeader()->setPalette(QApplication::palette());
 }
 
 QList<NodeColumn> NodeTable::usedColumns() const
 {
     QList<NodeColumn> columns = columnsOf(m_view);
-    columns.removeIf([this](NodeColumn column) { return m_unused.contains(column); });
+    columns.removeIf([this](NodeColumn column) { return m_unusedColumns.contains(column); });
     return columns;
 }
 
-void NodeTable::showColumns()
+void NodeTable::updateColumnVisibility()
 {
     const QList<NodeColumn> shown = usedColumns();
     for (int column = 0; column < kNodeColumnCount; ++column)
         setColumnHidden(column, !shown.contains(NodeTableModel::columnAt(column)));
-    sizeColumns();
+    updateColumnWidths();
 }
 
-void NodeTable::sizeColumns()
+void NodeTable::updateColumnWidths()
 {
     if (m_view == NodeView::RolesAndPorts) {
-        int needed = 0;
+        int neededWidth = 0;
         for (const NodeColumn column : columnsOf(m_view))
-            needed += widthOf(column);
-        setColumnHidden(static_cast<int>(NodeColumn::Https), needed > viewport()->width());
+            neededWidth += preferredWidth(column);
+        setColumnHidden(static_cast<int>(NodeColumn::Https), neededWidth > viewport()->width());
     }
-    shareColumns(*this, [this](int column) { return widthOf(NodeTableModel::columnAt(column)); });
+    shareColumns(*this,
+                 [this](int column) { return preferredWidth(NodeTableModel::columnAt(column)); });
 }
 
-int NodeTable::widthOf(NodeColumn column) const
+int NodeTable::preferredWidth(NodeColumn column) const
 {
     const QFontMetrics metrics(font());
-    const int text = std::max(metrics.horizontalAdvance(columnTitle(column)),
-                              metrics.horizontalAdvance(columnSample(column)) +
-                                  (canHaveIcon(column) ? NodeDelegate::issueWidth(font()) : 0));
-    const int wanted = text + Grid(font()).g(2.0 / 3) + 4;
-    // Names and folders are as long as they are.
+    const int textWidth =
+        std::max(metrics.horizontalAdvance(columnTitle(column)),
+                 metrics.horizontalAdvance(columnSampleText(column)) +
+                     (reservesIconSpace(column) ? NodeDelegate::issueIconWidth(font()) : 0));
+    const int sampleWidth = textWidth + Grid(font()).g(2.0 / 3) + 4;
+    // Names and paths vary in length, so their columns also grow with their content.
     return m_view == NodeView::RolesAndPorts
-               ? wanted
-               : std::max(wanted, sizeHintForColumn(static_cast<int>(column)));
+               ? sampleWidth
+               : std::max(sampleWidth, sizeHintForColumn(static_cast<int>(column)));
 }
 
 } // namespace das

@@ -9,40 +9,42 @@ namespace das {
 class NodeDelegate;
 class NodeTableModel;
 
-/// The table of nodes: two views of the same rows and the same selection. What the user does to
-/// cells and rows is told by signals; the plan is changed elsewhere.
+/// The table view of the Nodes page. It shows one of two sets of columns (NodeView) over the same
+/// rows and selection. It reports edits through signals, and NodeActions changes the plan.
 class NodeTable : public QTableView {
     Q_OBJECT
 
 public:
     explicit NodeTable(NodeTableModel &nodes);
 
-    /// Tells what the user does to cells.
-    NodeDelegate *cells() const { return m_cells; }
+    /// Returns the delegate, whose signals report the user's cell edits.
+    NodeDelegate *nodeDelegate() const { return m_delegate; }
     NodeView view() const { return m_view; }
     void setView(NodeView view);
-    /// Hides the columns about which the plan has nothing to say.
-    void setUnused(const QList<NodeColumn> &columns);
+    /// Hides `columns`, which do not apply to the current plan, and shows all other columns again.
+    void setUnusedColumns(const QList<NodeColumn> &columns);
 
-    /// The rows in which anything is selected, ascending.
+    /// Returns the rows that contain a selected cell, in ascending order.
     QList<int> selectedRows() const;
-    /// Selects whole rows, with the first cell of the first one as the current one.
+    /// Selects entire rows and makes the first cell of the first row current. Does nothing if
+    /// `rows` is empty.
     void selectRows(const QList<int> &rows);
-    /// Makes one cell the selection, in the view that has it.
-    void goTo(const QModelIndex &cell);
-    /// The column of the current cell; Node if there is none.
+    /// Selects `cell` and scrolls to it, switching to the view that contains its column.
+    void goToCell(const QModelIndex &cell);
+    /// Returns the column of the current cell, or NodeColumn::Id if there is no current cell.
     NodeColumn currentColumn() const;
-    /// The selected cells that are shown, separated by tabs, below the titles of their columns.
+    /// Returns the selected cells of the current view as tab-separated text. If several columns are
+    /// selected, the first line holds the column titles.
     QString selectedText() const;
 
 signals:
-    /// The user dragged a row by its number.
+    /// Emitted when the user drags a row header to a new position.
     void rowDragged(int from, int to);
     void viewChanged(NodeView view);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
-    /// Enter goes on with the cell below, as in a spreadsheet.
+    /// Moves to the cell below when the user commits an edit with Enter, as in a spreadsheet.
     void closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint hint) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -52,19 +54,19 @@ protected:
 
 private:
     void buildHeaders();
-    void applyGrid();
+    void updateMetrics();
     void applyPalette();
-    /// Those of the view that this plan has a use for.
+    /// Returns the columns of the current view, except those hidden by setUnusedColumns().
     QList<NodeColumn> usedColumns() const;
-    void showColumns();
-    void sizeColumns();
-    int widthOf(NodeColumn column) const;
-    void putBack(int logical, int from, int to);
+    void updateColumnVisibility();
+    void updateColumnWidths();
+    int preferredWidth(NodeColumn column) const;
+    void handleRowDrag(int logical, int from, int to);
 
-    NodeTableModel &m_nodes;
-    NodeDelegate *m_cells;
+    NodeTableModel &m_model;
+    NodeDelegate *m_delegate;
     NodeView m_view = NodeView::RolesAndPorts;
-    QList<NodeColumn> m_unused;
+    QList<NodeColumn> m_unusedColumns;
 };
 
 } // namespace das

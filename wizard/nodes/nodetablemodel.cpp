@@ -13,27 +13,28 @@ namespace das {
 
 namespace {
 
-/// Whether all of `part` is in `whole`, in that order.
+/// Returns whether `whole` contains all nodes of `part` in the same order.
 bool isSubsequence(const QList<NodePlan> &part, const QList<NodePlan> &whole)
 {
-    qsizetype found = 0;
+    qsizetype matchedCount = 0;
     for (const NodePlan &node : whole)
-        if (found < part.size() && part[found] == node)
-            ++found;
-    return found == part.size();
+        if (matchedCount < part.size() && part[matchedCount] == node)
+            ++matchedCount;
+    return matchedCount == part.size();
 }
 
-/// The end of the nodes that `more` has from `row` on before it goes on as `fewer` does.
-int endOfExtra(const QList<NodePlan> &more, const QList<NodePlan> &fewer, int row)
+/// Returns the end (exclusive) of the run of nodes that starts at `row` in `longer` and is missing
+/// from `shorter`. Returns `row` if both lists have the same node there.
+int endOfExtraNodes(const QList<NodePlan> &longer, const QList<NodePlan> &shorter, int row)
 {
-    const qsizetype same = row < fewer.size() ? more.indexOf(fewer[row], row) : -1;
-    return static_cast<int>(same < 0 ? more.size() : same);
+    const qsizetype nextCommonRow = row < shorter.size() ? longer.indexOf(shorter[row], row) : -1;
+    return static_cast<int>(nextCommonRow < 0 ? longer.size() : nextCommonRow);
 }
 
-/// The columns that show the value of "nodes/1/port".
-QList<NodeColumn> columnsAt(const QString &where)
+/// Returns the columns that show the value of a plan key such as "nodes/1/port".
+QList<NodeColumn> columnsForKey(const QString &planKey)
 {
-    const QString key = where.section(u'/', 2, 2);
+    const QString key = planKey.section(u'/', 2, 2);
     QList<NodeColumn> columns;
     for (int i = 0; i < kNodeColumnCount; ++i)
         if (!key.isEmpty() && columnKey(static_cast<NodeColumn>(i)) == key)
@@ -43,9 +44,9 @@ QList<NodeColumn> columnsAt(const QString &where)
 
 int alignmentOf(NodeColumn column)
 {
-    const Qt::Alignment side = isNumber(column) ? Qt::AlignRight
-                               : roleOf(column) ? Qt::AlignHCenter
-                                                : Qt::AlignLeft;
+    const Qt::Alignment side = isNumberColumn(column) ? Qt::AlignRight
+                               : roleOf(column)       ? Qt::AlignHCenter
+                                                      : Qt::AlignLeft;
     return static_cast<int>(side | Qt::AlignVCenter);
 }
 
@@ -81,8 +82,8 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
     case Qt::EditRole:
         return textOf(index);
     case Qt::CheckStateRole:
-        if (const std::optional<Role> node = roleOf(column))
-            return m_nodes[index.row()].roles.testFlag(*node) ? Qt::Checked : Qt::Unchecked;
+        if (const std::optional<Role> nodeRole = roleOf(column))
+            return m_nodes[index.row()].roles.testFlag(*nodeRole) ? Qt::Checked : Qt::Unchecked;
         return {};
     case Qt::TextAlignmentRole:
         return alignmentOf(column);
@@ -90,9 +91,9 @@ QVariant NodeTableModel::data(const QModelIndex &index, int role) const
         if (issue != nullptr)
             return issue->detail.isEmpty() ? issue->message
                                            : issue->message + u'\n' + issue->detail;
-        return isName(column) && column != NodeColumn::Id ? textOf(index) : QVariant();
+        return isNameColumn(column) && column != NodeColumn::Id ? textOf(index) : QVariant();
     case Qt::AccessibleTextRole:
-        return readerText(index);
+        return accessibleText(index);
     case Qt::AccessibleDescriptionRole:
         return issue != nullptr ? issue->message : QVariant();
     case Qt::FontRole:
@@ -115,19 +116,20 @@ bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, in
         return false;
     const int row = index.row();
     const NodeColumn column = columnAt(index.column());
-    const QString step = tr("change of %1").arg(m_nodes[row].id);
+    const QString undoText = tr("change of %1").arg(m_nodes[row].id);
     if (role == Qt::CheckStateRole) {
-        const std::optional<Role> node = roleOf(column);
-        if (!node)
+        const std::optional<Role> nodeRole = roleOf(column);
+        if (!nodeRole)
             return false;
-        const bool on = value.toInt() == Qt::Checked;
-        m_session.update(step, [=](ClusterPlan &plan) { setRole(plan, {row}, *node, on); });
+        const bool hasRole = value.toInt() == Qt::Checked;
+        m_session.update(undoText,
+                         [=](ClusterPlan &plan) { setRole(plan, {row}, *nodeRole, hasRole); });
         return true;
     }
-    NodePlan trial = m_nodes[row];
-    if (role != Qt::EditRole || setCellText(trial, column, value.toString()))
+    NodePlan scratchNode = m_nodes[row];
+    if (role != Qt::EditRole || setCellText(scratchNode, column, value.toString()))
         return false;
-    m_session.update(step,
+    m_session.update(undoText,
                      [&](ClusterPlan &plan) { setCells(plan, {row}, column, value.toString()); });
     return true;
 }
@@ -165,18 +167,18 @@ QModelIndex NodeTableModel::cell(int row, NodeColumn column) const
     return index(row, static_cast<int>(column));
 }
 
-QModelIndex NodeTableModel::cellOf(const QString &where) const
+QModelIndex NodeTableModel::cellForKey(const QString &planKey) const
 {
-    if (where.section(u'/', 0, 0) != "nodes"_L1)
+    if (planKey.section(u'/', 0, 0) != "nodes"_L1)
         return {};
-    bool isRow = false;
-    const int row = where.section(u'/', 1, 1).toInt(&isRow);
-    if (!isRow || row < 0 || row >= m_nodes.size())
+    bool isValidNumber = false;
+    const int row = planKey.section(u'/', 1, 1).toInt(&isValidNumber);
+    if (!isValidNumber || row < 0 || row >= m_nodes.size())
         return {};
-    return cell(row, columnsAt(where).value(0, NodeColumn::Id));
+    return cell(row, columnsForKey(planKey).value(0, NodeColumn::Id));
 }
 
-std::optional<Severity> NodeTableModel::worstIn(NodeView view) const
+std::optional<Severity> NodeTableModel::worstSeverityIn(NodeView view) const
 {
     const QList<NodeColumn> columns = columnsOf(view);
     std::optional<Severity> worst;
@@ -189,19 +191,19 @@ std::optional<Severity> NodeTableModel::worstIn(NodeView view) const
 
 void NodeTableModel::sync()
 {
-    m_https.clear();
+    m_httpsPortCache.clear();
     const QList<NodePlan> nodes = m_session.plan().nodes;
     if (nodes != m_nodes)
-        follow(nodes);
-    followIssues();
+        syncNodes(nodes);
+    syncIssues();
 }
 
-void NodeTableModel::follow(const QList<NodePlan> &nodes)
+void NodeTableModel::syncNodes(const QList<NodePlan> &nodes)
 {
     if (nodes.size() > m_nodes.size() && isSubsequence(m_nodes, nodes)) {
-        insertNew(nodes);
+        insertAddedNodes(nodes);
     } else if (nodes.size() < m_nodes.size() && isSubsequence(nodes, m_nodes)) {
-        removeGone(nodes);
+        removeDeletedNodes(nodes);
     } else if (nodes.size() != m_nodes.size()) {
         beginResetModel();
         m_nodes = nodes;
@@ -213,10 +215,10 @@ void NodeTableModel::follow(const QList<NodePlan> &nodes)
     }
 }
 
-void NodeTableModel::insertNew(const QList<NodePlan> &nodes)
+void NodeTableModel::insertAddedNodes(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < nodes.size(); ++row) {
-        if (const int end = endOfExtra(nodes, m_nodes, row); end > row) {
+        if (const int end = endOfExtraNodes(nodes, m_nodes, row); end > row) {
             beginInsertRows({}, row, end - 1);
             m_nodes = nodes.first(end) + m_nodes.sliced(row);
             endInsertRows();
@@ -224,10 +226,10 @@ void NodeTableModel::insertNew(const QList<NodePlan> &nodes)
     }
 }
 
-void NodeTableModel::removeGone(const QList<NodePlan> &nodes)
+void NodeTableModel::removeDeletedNodes(const QList<NodePlan> &nodes)
 {
     for (int row = 0; row < m_nodes.size(); ++row) {
-        if (const int end = endOfExtra(m_nodes, nodes, row); end > row) {
+        if (const int end = endOfExtraNodes(m_nodes, nodes, row); end > row) {
             beginRemoveRows({}, row, end - 1);
             m_nodes.remove(row, end - row);
             endRemoveRows();
@@ -265,17 +267,17 @@ void NodeTableModel::replaceValues(const QList<NodePlan> &nodes)
             emit dataChanged(index(row, 0), index(row, kNodeColumnCount - 1));
 }
 
-void NodeTableModel::followIssues()
+void NodeTableModel::syncIssues()
 {
     const bool hadIssues = !m_issues.isEmpty();
     m_issues.clear();
-    // Errors come first: a cell shows its worst.
+    // Issues are sorted with errors first, so the first issue of a cell is its most severe one.
     for (const Issue &issue : m_session.issuesUnder({u"nodes"_s})) {
-        const QModelIndex first = cellOf(issue.where);
+        const QModelIndex first = cellForKey(issue.where);
         if (!first.isValid())
             continue;
-        QList<NodeColumn> columns = columnsAt(issue.where);
-        // A collision of ports is a matter of the address, too.
+        QList<NodeColumn> columns = columnsForKey(issue.where);
+        // Also mark the address for a port conflict, because ports conflict only on the same host.
         if (issue.id == "cluster.port.shared"_L1 || issue.id == "node.ports.collide"_L1)
             columns.append(NodeColumn::Address);
         for (const NodeColumn column : std::as_const(columns)) {
@@ -304,21 +306,22 @@ QVariant NodeTableModel::textOf(const QModelIndex &index) const
                                        : cellText(m_nodes[index.row()], column);
 }
 
-/// Whether the program named it: until somebody does, it follows the node's name and address.
+/// Returns whether the cell holds a generated value, which follows the node's name and address
+/// until the user overrides it.
 bool NodeTableModel::isDerived(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
     const bool follows = column == NodeColumn::Home ? m_session.isNew() : m_session.follows();
-    if (!follows || !isName(column) || column == NodeColumn::Id)
+    if (!follows || !isNameColumn(column) || column == NodeColumn::Id)
         return false;
-    NodePlan trial = m_nodes[index.row()];
-    const QString text = cellText(trial, column);
-    setCellText(trial, column, {});
-    deriveEmpty(m_session.plan(), trial);
-    return !text.isEmpty() && cellText(trial, column) == text;
+    NodePlan scratchNode = m_nodes[index.row()];
+    const QString text = cellText(scratchNode, column);
+    setCellText(scratchNode, column, {});
+    deriveEmpty(m_session.plan(), scratchNode);
+    return !text.isEmpty() && cellText(scratchNode, column) == text;
 }
 
-QVariant NodeTableModel::readerText(const QModelIndex &index) const
+QVariant NodeTableModel::accessibleText(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
     if (!roleOf(column))
@@ -331,13 +334,13 @@ QString NodeTableModel::httpsPort(int row) const
     const ProductProfile *profile = m_session.profile();
     if (profile == nullptr)
         return {};
-    const auto known = m_https.constFind(row);
-    if (known != m_https.constEnd())
-        return *known;
+    const auto cached = m_httpsPortCache.constFind(row);
+    if (cached != m_httpsPortCache.constEnd())
+        return *cached;
     const QList<EffectivePort> ports = effectivePorts(*profile, m_session.plan(), m_nodes[row]);
     const auto https = std::ranges::find(ports, u"https"_s, &EffectivePort::id);
     const QString text = https == ports.end() ? QString() : QString::number(https->number);
-    m_https.insert(row, text);
+    m_httpsPortCache.insert(row, text);
     return text;
 }
 

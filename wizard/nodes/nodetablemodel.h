@@ -8,13 +8,16 @@
 
 namespace das {
 
-/// The nodes of the session's plan as a table, with the issue of each cell. It follows the plan
-/// with the smallest change it can tell of, so that selection and current cell stay.
+/// Presents the nodes of the session's plan as a table, including the issue of each cell.
+///
+/// When the plan changes, the model emits the most specific change signals possible instead of
+/// resetting, so that views keep their selection and current cell.
 class NodeTableModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    /// The severity of the cell's issue as an int; invalid if it has none.
+    /// The item data role for the Severity of a cell's issue, as an int. The value is an invalid
+    /// QVariant if the cell has no issue.
     static constexpr int SeverityRole = Qt::UserRole + 1;
 
     explicit NodeTableModel(PlanSession &session, QObject *parent = nullptr);
@@ -29,31 +32,35 @@ public:
 
     QModelIndex cell(int row, NodeColumn column) const;
     static NodeColumn columnAt(int column) { return static_cast<NodeColumn>(column); }
-    /// The cell of "nodes/1/port"; the node's first cell for "nodes/1"; else invalid.
-    QModelIndex cellOf(const QString &where) const;
-    /// The worst issue of the view's cells.
-    std::optional<Severity> worstIn(NodeView view) const;
+    /// Returns the cell for a plan key such as "nodes/1/port", or the node's ID cell if no column
+    /// matches. Returns an invalid index if the key does not refer to an existing node.
+    QModelIndex cellForKey(const QString &planKey) const;
+    /// Returns the highest severity among the cells of `view`, or std::nullopt if none has an
+    /// issue.
+    std::optional<Severity> worstSeverityIn(NodeView view) const;
 
-    /// Takes over what the plan says now.
+    /// Updates the model from the session's current plan and issues.
     void sync();
 
 private:
-    void follow(const QList<NodePlan> &nodes);
-    void insertNew(const QList<NodePlan> &nodes);
-    void removeGone(const QList<NodePlan> &nodes);
+    void syncNodes(const QList<NodePlan> &nodes);
+    void insertAddedNodes(const QList<NodePlan> &nodes);
+    void removeDeletedNodes(const QList<NodePlan> &nodes);
     void reorder(const QList<NodePlan> &nodes);
     void replaceValues(const QList<NodePlan> &nodes);
-    void followIssues();
+    void syncIssues();
     const Issue *issueAt(const QModelIndex &index) const;
     QVariant textOf(const QModelIndex &index) const;
     bool isDerived(const QModelIndex &index) const;
-    QVariant readerText(const QModelIndex &index) const;
+    QVariant accessibleText(const QModelIndex &index) const;
     QString httpsPort(int row) const;
 
     PlanSession &m_session;
     QList<NodePlan> m_nodes;
-    QHash<int, Issue> m_issues; ///< by row * kNodeColumnCount + column
-    mutable QHash<int, QString> m_https;
+    /// The most severe issue of each cell, keyed by row * kNodeColumnCount + column.
+    QHash<int, Issue> m_issues;
+    /// The text of the HTTPS column, keyed by row. sync() clears this cache.
+    mutable QHash<int, QString> m_httpsPortCache;
 };
 
 } // namespace das

@@ -21,17 +21,18 @@ namespace das {
 
 namespace {
 
-constexpr int kShownRows = 9; // with that of the goals; more scroll
+/// The height limit of the preview in rows, including the row of column targets.
+constexpr int kMaxVisibleRows = 9;
 
-void makeSecondary(QStandardItem &item)
+void applySecondaryStyle(QStandardItem &item)
 {
     item.setForeground(secondaryText(QApplication::palette(), QPalette::Base));
 }
 
-/// How a value that was not copied stands in the table.
-void makeDerived(QStandardItem &item)
+/// Styles the item as a value that was generated rather than pasted: italic secondary text.
+void applyGeneratedStyle(QStandardItem &item)
 {
-    makeSecondary(item);
+    applySecondaryStyle(item);
     QFont font = QApplication::font();
     font.setItalic(true);
     item.setFont(font);
@@ -44,28 +45,30 @@ QStandardItem *newItem(const QString &text)
     return item;
 }
 
-bool differIn(const PasteTarget &goal, const NodePlan &one, const NodePlan &other)
+bool differIn(const PasteTarget &target, const NodePlan &pastedNode, const NodePlan &other)
 {
-    if (goal.isRoles)
-        return one.roles != other.roles;
-    return goal.column && cellText(one, *goal.column) != cellText(other, *goal.column);
+    if (target.isRoleList)
+        return pastedNode.roles != other.roles;
+    return target.column && cellText(pastedNode, *target.column) != cellText(other, *target.column);
 }
 
-/// What becomes of a row, beside the nodes that are there.
-QStandardItem *newStateItem(const PastedNode &one, const QList<NodePlan> &before)
+/// Creates the cell that shows whether a pasted row is new, changed, unchanged or skipped.
+QStandardItem *newStateItem(const PastedNode &pastedNode, const QList<NodePlan> &existingNodes)
 {
     StateText state{u"hint"_s, PastePopover::tr("Changed")};
-    if (!one.problem.isEmpty())
+    if (!pastedNode.skipReason.isEmpty())
         state = {u"warning"_s, PastePopover::tr("Skip")};
-    else if (one.index >= before.size())
+    else if (pastedNode.index >= existingNodes.size())
         state = {u"add"_s, PastePopover::tr("New")};
-    else if (before[one.index] == one.node)
+    else if (existingNodes[pastedNode.index] == pastedNode.node)
         state = {{}, PastePopover::tr("Unchanged")};
     QStandardItem *item = newItem(state.words);
     if (!state.icon.isEmpty())
         item->setIcon(icon(state.icon));
-    item->setToolTip(one.problem);
-    item->setData(one.problem.isEmpty() ? state.words : u"%1: %2"_s.arg(state.words, one.problem),
+    item->setToolTip(pastedNode.skipReason);
+    item->setData(pastedNode.skipReason.isEmpty()
+                      ? state.words
+                      : u"%1: %2"_s.arg(state.words, pastedNode.skipReason),
                   Qt::AccessibleTextRole);
     return item;
 }
@@ -88,21 +91,23 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
     m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     m_table->setSelectionMode(QAbstractItemView::NoSelection);
     connect(m_model, &QStandardItemModel::itemChanged, this, [this](const QStandardItem *item) {
-        // Not at once: the editor still belongs to the row that is made anew.
+        // Queue the call: it rebuilds the model while the cell's editor is still open.
         QMetaObject::invokeMethod(
             this,
-            [this, column = item->column(), goal = item->text().toInt()] { choose(column, goal); },
+            [this, column = item->column(), targetIndex = item->text().toInt()] {
+                setColumnTarget(column, targetIndex);
+            },
             Qt::QueuedConnection);
     });
     column->addWidget(m_table);
-    column->addLayout(buildChoice());
+    column->addLayout(buildModeRow());
     column->addLayout(buildFooter());
 }
 
 void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int width)
 {
-    m_paste = readPaste(m_session.plan(), cells);
-    m_changes->button(m_paste.changesNodes ? 1 : 0)->setChecked(true);
+    m_paste = analysePaste(m_session.plan(), cells);
+    m_modeButtons->button(m_paste.updatesExistingNodes ? 1 : 0)->setChecked(true);
     m_title->setText(tr("Paste %n rows", nullptr, static_cast<int>(m_paste.rows.size())));
     m_explanation->setText(
         m_paste.hasTitles
@@ -115,27 +120,27 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
     m_table->setCurrentIndex(m_model->index(0, 1));
 }
 
-QLayout *PastePopover::buildChoice()
+QLayout *PastePopover::buildModeRow()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_choice = new QWidget;
-    auto *choice = newLayout<QHBoxLayout>(m_choice);
-    m_choiceLabel = new QLabel;
-    choice->addWidget(m_choiceLabel);
-    m_changes = new QButtonGroup(this);
-    const auto add = [&](const QString &text, const QString &name, int id) {
+    m_modeRow = new QWidget;
+    auto *modeLayout = newLayout<QHBoxLayout>(m_modeRow);
+    m_modeLabel = new QLabel;
+    modeLayout->addWidget(m_modeLabel);
+    m_modeButtons = new QButtonGroup(this);
+    const auto addRadioButton = [&](const QString &text, const QString &name, int id) {
         auto *button = new QRadioButton(text);
         button->setObjectName(name);
-        m_changes->addButton(button, id);
-        choice->addWidget(button);
+        m_modeButtons->addButton(button, id);
+        modeLayout->addWidget(button);
     };
-    add(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
-    add(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
-    connect(m_changes, &QButtonGroup::idClicked, this, [this](int id) {
-        m_paste.changesNodes = id == 1;
+    addRadioButton(tr("Chan&ge the node"), u"pasteChangesRadio"_s, 1);
+    addRadioButton(tr("Add it under a new na&me"), u"pasteAddsRadio"_s, 0);
+    connect(m_modeButtons, &QButtonGroup::idClicked, this, [this](int id) {
+        m_paste.updatesExistingNodes = id == 1;
         refresh();
     });
-    row->addWidget(m_choice);
+    row->addWidget(m_modeRow);
     row->addStretch();
     return row;
 }
@@ -143,130 +148,134 @@ QLayout *PastePopover::buildChoice()
 QLayout *PastePopover::buildFooter()
 {
     auto *footer = newLayout<QHBoxLayout>();
-    m_note = new SecondaryLabel(
+    m_generatedNote = new SecondaryLabel(
         tr("Values in italics were generated from the name and the other nodes."));
-    footer->addWidget(m_note, 1000); // before the empty end
+    footer->addWidget(m_generatedNote, 1000); // The note gets spare width before the stretch does.
     footer->addStretch(1);
     QPushButton *cancel = newButton(tr("Cancel"), u"pasteCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &PastePopover::closeAndReturnFocus);
     footer->addWidget(cancel);
-    m_accept = newButton({}, u"pasteAcceptButton"_s);
-    connect(m_accept, &QPushButton::clicked, this, &PastePopover::accept);
-    footer->addWidget(m_accept);
+    m_acceptButton = newButton({}, u"pasteAcceptButton"_s);
+    connect(m_acceptButton, &QPushButton::clicked, this, &PastePopover::accept);
+    footer->addWidget(m_acceptButton);
     return footer;
 }
 
-void PastePopover::choose(int column, int goal)
+void PastePopover::setColumnTarget(int column, int targetIndex)
 {
-    const PasteTarget chosen = pasteGoals().value(goal);
-    QList<PasteTarget> &goals = m_paste.goals;
-    if (column < 1 || column > goals.size())
+    const PasteTarget newTarget = allPasteTargets().value(targetIndex);
+    QList<PasteTarget> &targets = m_paste.targets;
+    if (column < 1 || column > targets.size())
         return;
-    if (chosen != PasteTarget())
-        std::ranges::replace(goals, chosen, PasteTarget()); // a value comes from one column
-    goals[column - 1] = chosen;
+    // Each target can be filled from only one column, so skip the column that had it before.
+    if (newTarget != PasteTarget())
+        std::ranges::replace(targets, newTarget, PasteTarget());
+    targets[column - 1] = newTarget;
     refresh();
     m_table->setCurrentIndex(m_model->index(0, column));
 }
 
 void PastePopover::refresh()
 {
-    m_nodes = pastedNodes(m_session.plan(), m_session.profile(), m_paste);
-    QList<NodeColumn> derived;
+    m_nodes = previewPastedNodes(m_session.plan(), m_session.profile(), m_paste);
+    QList<NodeColumn> generatedColumns;
     for (const NodeColumn column : {NodeColumn::Id, NodeColumn::Port, NodeColumn::Home}) {
         if (!m_paste.hasColumn(column))
-            derived.append(column);
+            generatedColumns.append(column);
     }
     m_model->clear();
     QStringList titles{tr("Action")};
     titles += m_paste.titles;
-    for (const NodeColumn column : std::as_const(derived))
+    for (const NodeColumn column : std::as_const(generatedColumns))
         titles.append(columnTitle(column));
     m_model->setHorizontalHeaderLabels(titles);
-    showGoals(derived);
+    appendTargetRow(generatedColumns);
     for (int row = 0; row < m_nodes.size(); ++row)
-        showNode(row, derived);
-    m_table->setHeightByRows(2, kShownRows);
+        appendNodeRow(row, generatedColumns);
+    m_table->setHeightByRows(2, kMaxVisibleRows);
     m_table->shareWidth();
-    showCounts();
+    updateFooter();
 }
 
-void PastePopover::showGoals(const QList<NodeColumn> &derived)
+void PastePopover::appendTargetRow(const QList<NodeColumn> &generatedColumns)
 {
     QStringList choices;
-    for (const PasteTarget &goal : pasteGoals())
-        choices.append(pasteGoalTitle(goal));
+    for (const PasteTarget &target : allPasteTargets())
+        choices.append(pasteTargetTitle(target));
     QList<QStandardItem *> cells{newItem(tr("Column"))};
-    makeSecondary(*cells.first());
-    for (const PasteTarget &goal : std::as_const(m_paste.goals)) {
-        auto *item = new QStandardItem(pasteGoalTitle(goal));
+    applySecondaryStyle(*cells.first());
+    for (const PasteTarget &target : std::as_const(m_paste.targets)) {
+        auto *item = new QStandardItem(pasteTargetTitle(target));
         item->setData(choices, CellDelegate::ChoicesRole);
         item->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
         cells.append(item);
     }
-    const bool addsNodes = std::ranges::any_of(m_nodes, [this](const PastedNode &one) {
-        return one.index >= m_session.plan().nodes.size();
+    const bool addsNodes = std::ranges::any_of(m_nodes, [this](const PastedNode &pastedNode) {
+        return pastedNode.index >= m_session.plan().nodes.size();
     });
-    for (qsizetype i = 0; i < derived.size(); ++i) {
+    for (qsizetype i = 0; i < generatedColumns.size(); ++i) {
         cells.append(newItem(addsNodes ? tr("Generated") : tr("Unchanged")));
-        makeDerived(*cells.last());
+        applyGeneratedStyle(*cells.last());
     }
     m_model->appendRow(cells);
 }
 
-void PastePopover::showNode(int row, const QList<NodeColumn> &derived)
+void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColumns)
 {
-    const PastedNode &one = m_nodes[row];
-    const QList<NodePlan> &before = m_session.plan().nodes;
-    const bool isNew = one.index >= before.size();
-    const bool isLeftOut = !one.problem.isEmpty();
-    QList<QStandardItem *> cells{newStateItem(one, before)};
-    for (qsizetype i = 0; i < m_paste.goals.size(); ++i) {
-        const PasteTarget &goal = m_paste.goals[i];
+    const PastedNode &pastedNode = m_nodes[row];
+    const QList<NodePlan> &existingNodes = m_session.plan().nodes;
+    const bool isNew = pastedNode.index >= existingNodes.size();
+    const bool isSkipped = !pastedNode.skipReason.isEmpty();
+    QList<QStandardItem *> cells{newStateItem(pastedNode, existingNodes)};
+    for (qsizetype i = 0; i < m_paste.targets.size(); ++i) {
+        const PasteTarget &target = m_paste.targets[i];
         QStandardItem *item = newItem(m_paste.rows[row].value(i));
-        if (!isLeftOut && !isNew && differIn(goal, one.node, before[one.index]))
+        if (!isSkipped && !isNew &&
+            differIn(target, pastedNode.node, existingNodes[pastedNode.index]))
             item->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
-        if (goal == PasteTarget() || isLeftOut)
-            makeSecondary(*item);
+        if (target == PasteTarget() || isSkipped)
+            applySecondaryStyle(*item);
         cells.append(item);
     }
-    for (const NodeColumn column : derived) {
-        cells.append(newItem(isLeftOut ? QString() : cellText(one.node, column)));
-        const bool isDerived = isNew || cells.last()->text() != cellText(before[one.index], column);
+    for (const NodeColumn column : generatedColumns) {
+        cells.append(newItem(isSkipped ? QString() : cellText(pastedNode.node, column)));
+        const bool isDerived =
+            isNew || cells.last()->text() != cellText(existingNodes[pastedNode.index], column);
         if (isDerived)
-            makeDerived(*cells.last());
+            applyGeneratedStyle(*cells.last());
         else
-            makeSecondary(*cells.last());
+            applySecondaryStyle(*cells.last());
     }
     m_model->appendRow(cells);
 }
 
-void PastePopover::showCounts()
+void PastePopover::updateFooter()
 {
-    const QList<NodePlan> &before = m_session.plan().nodes;
-    int added = 0;
-    int changed = 0;
-    for (const PastedNode &one : std::as_const(m_nodes)) {
-        if (!one.problem.isEmpty())
+    const QList<NodePlan> &existingNodes = m_session.plan().nodes;
+    int addedCount = 0;
+    int changedCount = 0;
+    for (const PastedNode &pastedNode : std::as_const(m_nodes)) {
+        if (!pastedNode.skipReason.isEmpty())
             continue;
-        if (one.index >= before.size())
-            ++added;
-        else if (before[one.index] != one.node)
-            ++changed;
+        if (pastedNode.index >= existingNodes.size())
+            ++addedCount;
+        else if (existingNodes[pastedNode.index] != pastedNode.node)
+            ++changedCount;
     }
-    m_accept->setText(added > 0 && changed > 0 ? tr("A&dd %1, change %2").arg(added).arg(changed)
-                      : changed > 0            ? tr("&Change %n nodes", nullptr, changed)
-                                               : tr("A&dd %n nodes", nullptr, added));
-    m_accept->setEnabled(added + changed > 0);
-    m_note->setVisible(added > 0);
+    m_acceptButton->setText(addedCount > 0 && changedCount > 0
+                                ? tr("A&dd %1, change %2").arg(addedCount).arg(changedCount)
+                            : changedCount > 0 ? tr("&Change %n nodes", nullptr, changedCount)
+                                               : tr("A&dd %n nodes", nullptr, addedCount));
+    m_acceptButton->setEnabled(addedCount + changedCount > 0);
+    m_generatedNote->setVisible(addedCount > 0);
     const bool hasNames = m_paste.hasColumn(NodeColumn::Id);
-    m_choiceLabel->setText(hasNames ? tr("If a name exists:") : tr("If a node exists:"));
-    m_choice->setVisible(!before.isEmpty());
+    m_modeLabel->setText(hasNames ? tr("If a name exists:") : tr("If a node exists:"));
+    m_modeRow->setVisible(!existingNodes.isEmpty());
 }
 
 void PastePopover::accept()
 {
-    if (!m_accept->isEnabled())
+    if (!m_acceptButton->isEnabled())
         return;
     const QList<PastedNode> nodes = m_nodes;
     closeAndReturnFocus();

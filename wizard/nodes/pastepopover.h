@@ -13,30 +13,32 @@ namespace das {
 
 class PlanTable;
 
-/// What becomes of rows that were copied elsewhere, before anything changes: one chooses what each
-/// column holds, and sees which nodes are new and which have other values.
+/// Previews pasted spreadsheet rows before they change the plan. The user chooses what each column
+/// contains and sees which nodes will be added or changed.
 class PastePopover : public Popover {
     Q_OBJECT
 
 public:
     PastePopover(PlanSession &session, QWidget *host);
 
+    /// Shows the preview of `cells` next to `anchor`. `width` is in pixels.
     void openFor(const QList<QStringList> &cells, QWidget *anchor, int width);
 
 signals:
+    /// Emitted when the user confirms the paste. `nodes` includes the skipped rows.
     void accepted(const QList<das::PastedNode> &nodes);
 
 protected:
     void accept() override;
 
 private:
-    QLayout *buildChoice();
+    QLayout *buildModeRow();
     QLayout *buildFooter();
-    void choose(int column, int goal);
+    void setColumnTarget(int column, int targetIndex);
     void refresh();
-    void showGoals(const QList<NodeColumn> &derived);
-    void showNode(int row, const QList<NodeColumn> &derived);
-    void showCounts();
+    void appendTargetRow(const QList<NodeColumn> &generatedColumns);
+    void appendNodeRow(int row, const QList<NodeColumn> &generatedColumns);
+    void updateFooter();
 
     PlanSession &m_session;
     NodePaste m_paste;
@@ -45,11 +47,11 @@ private:
     QLabel *m_explanation = nullptr;
     QStandardItemModel *m_model;
     PlanTable *m_table;
-    QWidget *m_choice = nullptr;
-    QLabel *m_choiceLabel = nullptr;
-    QButtonGroup *m_changes = nullptr;
-    QLabel *m_note = nullptr;
-    QPushButton *m_accept = nullptr;
+    QWidget *m_modeRow = nullptr;
+    QLabel *m_modeLabel = nullptr;
+    QButtonGroup *m_modeButtons = nullptr;
+    QLabel *m_generatedNote = nullptr;
+    QPushButton *m_acceptButton = nullptr;
 };
 
 } // namespace das

@@ -11,14 +11,14 @@ namespace das {
 
 namespace {
 
-tl::unexpected<Error> failure(const QString &message, qsizetype position)
+tl::unexpected<Error> rangeError(const QString &message, qsizetype position)
 {
     return fail(Text::tr("%1, at character %2").arg(message, QString::number(position + 1)));
 }
 
-tl::unexpected<Error> tooMany(qsizetype position)
+tl::unexpected<Error> tooManyValuesError(qsizetype position)
 {
-    return failure(Text::tr("The range has more than %1 nodes").arg(kRangeLimit), position);
+    return rangeError(Text::tr("The range has more than %1 nodes").arg(kMaxRangeSize), position);
 }
 
 bool isDigits(QStringView part)
@@ -27,29 +27,29 @@ bool isDigits(QStringView part)
            std::ranges::all_of(part, [](QChar c) { return c >= u'0' && c <= u'9'; });
 }
 
-/// One number or range between the commas of a bracket.
+/// Expands one comma-separated item within brackets: a single number or a range such as "1-3".
 Result<QStringList> expandItem(QStringView item, qsizetype position)
 {
     const qsizetype hyphen = item.indexOf(u'-');
     const QStringView first = hyphen < 0 ? item : item.first(hyphen);
     const QStringView last = hyphen < 0 ? item : item.sliced(hyphen + 1);
     if (!isDigits(first))
-        return failure(first.isEmpty() ? Text::tr("A number is missing")
-                                       : Text::tr("\"%1\" is not a number").arg(first),
-                       position);
+        return rangeError(first.isEmpty() ? Text::tr("A number is missing")
+                                          : Text::tr("\"%1\" is not a number").arg(first),
+                          position);
     if (!isDigits(last))
-        return failure(last.isEmpty() ? Text::tr("The end of the range is missing")
-                                      : Text::tr("\"%1\" is not a number").arg(last),
-                       position + hyphen + 1);
+        return rangeError(last.isEmpty() ? Text::tr("The end of the range is missing")
+                                         : Text::tr("\"%1\" is not a number").arg(last),
+                          position + hyphen + 1);
     const int from = first.toInt();
     const int to = last.toInt();
     if (to < from)
-        return failure(
+        return rangeError(
             Text::tr("The range ends before it begins: %1 is less than %2").arg(to).arg(from),
             position);
-    if (to - from >= kRangeLimit)
-        return tooMany(position);
-    // Leading zeros give the width.
+    if (to - from >= kMaxRangeSize)
+        return tooManyValuesError(position);
+    // A leading zero pads all numbers to the width of the first number.
     const int width = first.startsWith(u'0') ? static_cast<int>(first.size()) : 0;
     QStringList values;
     for (int number = from; number <= to; ++number)
@@ -57,12 +57,12 @@ Result<QStringList> expandItem(QStringView item, qsizetype position)
     return values;
 }
 
-Result<QStringList> expandBracket(QStringView inside, qsizetype position)
+Result<QStringList> expandBracket(QStringView bracketContent, qsizetype position)
 {
     QStringList values;
-    for (const QStringView item : inside.split(u',')) {
-        const qsizetype at = position + (item.data() - inside.data());
-        const Result<QStringList> expanded = expandItem(item.trimmed(), at);
+    for (const QStringView item : bracketContent.split(u',')) {
+        const qsizetype offset = position + (item.data() - bracketContent.data());
+        const Result<QStringList> expanded = expandItem(item.trimmed(), offset);
         if (!expanded)
             return expanded;
         values += *expanded;
@@ -70,37 +70,40 @@ Result<QStringList> expandBracket(QStringView inside, qsizetype position)
     return values;
 }
 
-/// One pattern, which begins at `position` of the whole text.
+/// Expands one pattern. `position` is the pattern's offset in the input, used in error messages.
 Result<QStringList> expandPattern(QStringView pattern, qsizetype position)
 {
     QStringList values{QString()};
-    const auto append = [&values](const QStringList &endings) {
-        QStringList longer;
+    const auto append = [&values](const QStringList &suffixes) {
+        QStringList combined;
         for (const QString &value : std::as_const(values))
-            for (const QString &ending : endings)
-                longer.append(value + ending);
-        values = longer;
+            for (const QString &suffix : suffixes)
+                combined.append(value + suffix);
+        values = combined;
     };
-    qsizetype at = 0;
-    while (at < pattern.size()) {
-        const qsizetype open = pattern.indexOf(u'[', at);
-        const QStringView plain = pattern.sliced(at, (open < 0 ? pattern.size() : open) - at);
-        if (const qsizetype stray = plain.indexOf(u']'); stray >= 0)
-            return failure(Text::tr("The bracket \"[\" is missing"), position + at + stray);
-        append({plain.toString()});
-        if (open < 0)
+    qsizetype offset = 0;
+    while (offset < pattern.size()) {
+        const qsizetype openBracket = pattern.indexOf(u'[', offset);
+        const QStringView literalText =
+            pattern.sliced(offset, (openBracket < 0 ? pattern.size() : openBracket) - offset);
+        if (const qsizetype strayBracket = literalText.indexOf(u']'); strayBracket >= 0)
+            return rangeError(Text::tr("The bracket \"[\" is missing"),
+                              position + offset + strayBracket);
+        append({literalText.toString()});
+        if (openBracket < 0)
             break;
-        const qsizetype close = pattern.indexOf(u']', open);
-        if (close < 0)
-            return failure(Text::tr("The bracket \"]\" is missing"), position + open);
-        const Result<QStringList> endings =
-            expandBracket(pattern.sliced(open + 1, close - open - 1), position + open + 1);
-        if (!endings)
-            return endings;
-        if (values.size() * endings->size() > kRangeLimit)
-            return tooMany(position + open);
-        append(*endings);
-        at = close + 1;
+        const qsizetype closeBracket = pattern.indexOf(u']', openBracket);
+        if (closeBracket < 0)
+            return rangeError(Text::tr("The bracket \"]\" is missing"), position + openBracket);
+        const Result<QStringList> suffixes =
+            expandBracket(pattern.sliced(openBracket + 1, closeBracket - openBracket - 1),
+                          position + openBracket + 1);
+        if (!suffixes)
+            return suffixes;
+        if (values.size() * suffixes->size() > kMaxRangeSize)
+            return tooManyValuesError(position + openBracket);
+        append(*suffixes);
+        offset = closeBracket + 1;
     }
     return values;
 }
@@ -116,14 +119,14 @@ Result<QStringList> expandRange(const QString &text)
 {
     QStringList values;
     qsizetype begin = 0;
-    bool isInside = false;
+    bool isInBrackets = false;
     for (qsizetype i = 0; i <= text.size(); ++i) {
         const bool isEnd = i == text.size();
         if (!isEnd && text[i] == u'[')
-            isInside = true;
+            isInBrackets = true;
         else if (!isEnd && text[i] == u']')
-            isInside = false;
-        if (!isEnd && (isInside || !isSeparator(text[i])))
+            isInBrackets = false;
+        if (!isEnd && (isInBrackets || !isSeparator(text[i])))
             continue;
         if (i > begin) {
             const Result<QStringList> expanded =
@@ -131,8 +134,8 @@ Result<QStringList> expandRange(const QString &text)
             if (!expanded)
                 return expanded;
             values += *expanded;
-            if (values.size() > kRangeLimit)
-                return tooMany(begin);
+            if (values.size() > kMaxRangeSize)
+                return tooManyValuesError(begin);
         }
         begin = i + 1;
     }

@@ -7,13 +7,17 @@
 
 namespace das {
 
-/// The most values that one pattern may stand for.
-inline constexpr qsizetype kRangeLimit = 1000;
+/// The maximum number of values that expandRange() returns.
+inline constexpr qsizetype kMaxRangeSize = 1000;
 
-/// "das[1-3].example.org" is das1.example.org to das3.example.org. Brackets hold numbers and ranges
-/// separated by commas; "[01-12]" keeps its zeros; with several brackets the last one counts
-/// fastest. Several patterns are separated by commas or blanks. Nothing expands to nothing. An
-/// error says at which character it is.
+/// Expands range patterns: "das[1-3].example.org" yields das1.example.org to das3.example.org.
+///
+/// Brackets contain comma-separated numbers and ranges, and "[01-12]" keeps its leading zeros. If a
+/// pattern has several brackets, the last one varies fastest. Patterns are separated by commas or
+/// whitespace, and empty text yields an empty list.
+///
+/// Fails on a syntax error, a descending range or more than kMaxRangeSize values. The error message
+/// includes the character position.
 Result<QStringList> expandRange(const QString &text);
 
 } // namespace das

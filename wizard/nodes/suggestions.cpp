@@ -11,57 +11,61 @@ namespace das {
 
 namespace {
 
-/// The number of a name that counts: at its end, else at the end of its first label, else the last.
-QRegularExpressionMatch numberIn(const QString &text)
+/// Finds the number to increment in a name. Prefers a number at the end of the text, then a number
+/// before the first dot or slash, then the last number anywhere.
+QRegularExpressionMatch findCounter(const QString &text)
 {
-    static const QRegularExpression atEnd(u"[0-9]{1,9}\\z"_s);
-    static const QRegularExpression inFirstLabel(u"\\A[^./]*?([0-9]{1,9})(?=[./])"_s);
-    static const QRegularExpression last(u"[0-9]{1,9}(?!.*[0-9])"_s);
-    for (const QRegularExpression &expression : {atEnd, inFirstLabel, last})
+    static const QRegularExpression numberAtEnd(u"[0-9]{1,9}\\z"_s);
+    static const QRegularExpression numberInFirstLabel(u"\\A[^./]*?([0-9]{1,9})(?=[./])"_s);
+    static const QRegularExpression lastNumber(u"[0-9]{1,9}(?!.*[0-9])"_s);
+    for (const QRegularExpression &expression : {numberAtEnd, numberInFirstLabel, lastNumber})
         if (const QRegularExpressionMatch match = expression.match(text); match.hasMatch())
             return match;
     return {};
 }
 
-QString withNumber(const QString &text, qsizetype at, qsizetype length, int steps)
+QString withNumberIncremented(const QString &text, qsizetype position, qsizetype length, int steps)
 {
-    const QString digits = text.mid(at, length);
+    const QString digits = text.mid(position, length);
     const int width = digits.startsWith(u'0') ? static_cast<int>(length) : 0;
-    QString counted = text;
-    return counted.replace(at, length,
-                           u"%1"_s.arg(digits.toInt() + steps, width, 10, QLatin1Char('0')));
+    QString result = text;
+    return result.replace(position, length,
+                          u"%1"_s.arg(digits.toInt() + steps, width, 10, QLatin1Char('0')));
 }
 
-/// Letters, digits and underscore: what of an id goes into the name of a database.
-QString databasePart(QString id)
+/// Returns `id` reduced to the characters used in database names: letters, digits and underscores.
+QString databaseSafeId(QString id)
 {
     static const QRegularExpression notAllowed(u"[^A-Za-z0-9_]"_s);
     return id.remove(notAllowed);
 }
 
-/// `text` with each word that ends in `from` ending in `to`; null if there is none.
-QString withReplaced(const QString &text, const QString &from, const QString &to)
+/// Replaces `from` with `to` wherever `from` ends a word in `text`. Returns a null string if
+/// nothing was replaced.
+QString withWordEndingReplaced(const QString &text, const QString &from, const QString &to)
 {
-    constexpr qsizetype kShort = 3; // a shorter id could be part of any word
-    const auto isPartOfWord = [&text](qsizetype at) {
-        return at >= 0 && at < text.size() && text[at].isLetterOrNumber();
+    // A shorter ID must match a whole word, because it could end an unrelated word by chance.
+    constexpr qsizetype kMinSuffixLength = 3;
+    const auto isPartOfWord = [&text](qsizetype position) {
+        return position >= 0 && position < text.size() && text[position].isLetterOrNumber();
     };
     QString result;
-    qsizetype kept = 0;
-    qsizetype at = from.isEmpty() ? -1 : text.indexOf(from);
-    while (at >= 0) {
-        const qsizetype end = at + from.size();
-        if (!isPartOfWord(end) && (from.size() >= kShort || !isPartOfWord(at - 1))) {
-            result += QStringView(text).sliced(kept, at - kept);
+    qsizetype copiedLength = 0;
+    qsizetype position = from.isEmpty() ? -1 : text.indexOf(from);
+    while (position >= 0) {
+        const qsizetype end = position + from.size();
+        if (!isPartOfWord(end) &&
+            (from.size() >= kMinSuffixLength || !isPartOfWord(position - 1))) {
+            result += QStringView(text).sliced(copiedLength, position - copiedLength);
             result += to;
-            kept = end;
+            copiedLength = end;
         }
-        at = text.indexOf(from, end);
+        position = text.indexOf(from, end);
     }
-    return kept == 0 ? QString() : result + text.sliced(kept);
+    return copiedLength == 0 ? QString() : result + text.sliced(copiedLength);
 }
 
-QStringList valuesOf(const ClusterPlan &plan, QString NodePlan::*member)
+QStringList nodeValues(const ClusterPlan &plan, QString NodePlan::*member)
 {
     QStringList values;
     for (const NodePlan &node : plan.nodes)
@@ -71,23 +75,24 @@ QStringList valuesOf(const ClusterPlan &plan, QString NodePlan::*member)
 
 } // namespace
 
-QString countedUp(const QString &text, int steps)
+QString incrementedName(const QString &text, int steps)
 {
     if (steps == 0 || text.isEmpty())
         return text;
-    const QRegularExpressionMatch match = numberIn(text);
+    const QRegularExpressionMatch match = findCounter(text);
     if (!match.hasMatch()) {
         const qsizetype dot = text.indexOf(u'.');
         return QString(text).insert(dot < 0 ? text.size() : dot, QString::number(steps + 1));
     }
     const int group = match.lastCapturedIndex();
-    return withNumber(text, match.capturedStart(group), match.capturedLength(group), steps);
+    return withNumberIncremented(text, match.capturedStart(group), match.capturedLength(group),
+                                 steps);
 }
 
-QString addressAfter(const QString &address, int steps)
+QString incrementedAddress(const QString &address, int steps)
 {
     if (!isIpv4(address))
-        return countedUp(address, steps);
+        return incrementedName(address, steps);
     quint32 number = 0;
     for (const QString &part : address.split(u'.'))
         number = number * 256 + part.toUInt();
@@ -102,75 +107,78 @@ QString addressAfter(const QString &address, int steps)
         .arg(number & 255);
 }
 
-QString folderCountedUp(const QString &folder, int steps)
+QString incrementedFolder(const QString &folder, int steps)
 {
     static const QRegularExpression number(u"(?<![0-9.])[0-9]{1,9}(?=/?\\z)"_s);
     const QRegularExpressionMatch match = number.match(folder);
     return match.hasMatch()
-               ? withNumber(folder, match.capturedStart(), match.capturedLength(), steps)
+               ? withNumberIncremented(folder, match.capturedStart(), match.capturedLength(), steps)
                : folder;
 }
 
-QString freeName(const QString &name, const QStringList &taken)
+QString firstUnusedName(const QString &name, const QStringList &usedNames)
 {
     QString candidate = name;
-    for (int steps = 1; taken.contains(candidate, Qt::CaseInsensitive); ++steps)
-        candidate = countedUp(name, steps);
+    for (int steps = 1; usedNames.contains(candidate, Qt::CaseInsensitive); ++steps)
+        candidate = incrementedName(name, steps);
     return candidate;
 }
 
-QString freeId(const ClusterPlan &plan, const QString &id)
+QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id)
 {
-    return freeName(id, valuesOf(plan, &NodePlan::id));
+    return firstUnusedName(id, nodeValues(plan, &NodePlan::id));
 }
 
-QString renamedFor(const QString &text, const QString &fromId, const QString &toId)
+QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId)
 {
-    const QString renamed = withReplaced(text, fromId, toId);
-    return renamed.isNull() ? withReplaced(text, databasePart(fromId), databasePart(toId))
-                            : renamed;
+    const QString renamed = withWordEndingReplaced(text, fromId, toId);
+    return renamed.isNull()
+               ? withWordEndingReplaced(text, databaseSafeId(fromId), databaseSafeId(toId))
+               : renamed;
 }
 
-NodePlan neighbourOf(const ClusterPlan &plan, Roles roles)
+NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles)
 {
-    const auto like = std::find_if(plan.nodes.crbegin(), plan.nodes.crend(),
-                                   [roles](const NodePlan &node) { return node.roles == roles; });
-    if (like != plan.nodes.crend())
-        return *like;
+    const auto sameRoles =
+        std::find_if(plan.nodes.crbegin(), plan.nodes.crend(),
+                     [roles](const NodePlan &node) { return node.roles == roles; });
+    if (sameRoles != plan.nodes.crend())
+        return *sameRoles;
     return plan.nodes.isEmpty() ? NodePlan() : plan.nodes.last();
 }
 
-NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *neighbour)
+NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode)
 {
     NodePlan node;
-    if (neighbour == nullptr) {
-        node.id = freeId(plan, u"node1"_s);
+    if (templateNode == nullptr) {
+        node.id = firstUnusedNodeId(plan, u"node1"_s);
         if (plan.pattern == Pattern::MinimumHa)
             for (const Role role : allRoles())
                 node.roles |= role;
         return node;
     }
-    node.id = freeId(plan, countedUp(neighbour->id, 1));
-    node.roles = neighbour->roles;
-    node.heapSize = neighbour->heapSize;
-    deriveNames(plan, *neighbour, node);
+    node.id = firstUnusedNodeId(plan, incrementedName(templateNode->id, 1));
+    node.roles = templateNode->roles;
+    node.heapSize = templateNode->heapSize;
+    deriveNames(plan, *templateNode, node);
     return node;
 }
 
-void deriveNames(const ClusterPlan &plan, const NodePlan &neighbour, NodePlan &node)
+void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node)
 {
     for (QString NodePlan::*member : {&NodePlan::hostName, &NodePlan::managementHostName,
                                       &NodePlan::database, &NodePlan::home}) {
         if ((node.*member).isEmpty())
-            node.*member = renamedFor(neighbour.*member, neighbour.id, node.id);
+            node.*member = withNodeIdReplaced(templateNode.*member, templateNode.id, node.id);
     }
-    if (node.database.isEmpty() && !neighbour.database.isEmpty())
-        node.database =
-            freeName(countedUp(neighbour.database, 1), valuesOf(plan, &NodePlan::database));
+    if (node.database.isEmpty() && !templateNode.database.isEmpty())
+        node.database = firstUnusedName(incrementedName(templateNode.database, 1),
+                                        nodeValues(plan, &NodePlan::database));
     if (node.home.isEmpty())
-        node.home = folderCountedUp(neighbour.home, 1); // the same, if it has no number
-    node.like = neighbour.snapshot.isEmpty() ? neighbour.like : neighbour.id;
-    deriveEmpty(plan, node); // a host name is never made up: other machines have it
+        node.home = incrementedFolder(templateNode.home, 1); // Unchanged if it has no number.
+    node.like = templateNode.snapshot.isEmpty() ? templateNode.like : templateNode.id;
+    // Host names are never simply incremented, because the result could name an unrelated host.
+    deriveEmpty(plan, node);
 }
 
 } // namespace das

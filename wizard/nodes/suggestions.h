@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Suggests names, addresses and folders for new nodes by continuing the pattern of existing nodes.
+/// The node table uses these functions when the user adds, duplicates, fills or pastes rows.
 #include "plan/clusterplan.h"
 
 #include <QString>
@@ -7,31 +10,34 @@
 
 namespace das {
 
-/// `text` with its number `steps` higher: "das1" becomes "das2", "das09.example.org"
-/// "das10.example.org". Text without a number gets one at the end of its
-/// first label, the second being 2.
-QString countedUp(const QString &text, int steps);
-/// The address `steps` after an IPv4 address, without .0 and .255; any other text as countedUp().
-QString addressAfter(const QString &address, int steps);
-/// A folder counts only where it ends in a number that is no version: /opt/das1.
-QString folderCountedUp(const QString &folder, int steps);
-/// The first of `name`, its successors, that is not in `taken`.
-QString freeName(const QString &name, const QStringList &taken);
-/// The same among the ids of the nodes.
-QString freeId(const ClusterPlan &plan, const QString &id);
+/// Returns `text` with its number increased by `steps`: "das1" becomes "das2", and
+/// "das09.example.org" becomes "das10.example.org". Text without a number counts as number 1, so
+/// "das.example.org" becomes "das2.example.org".
+QString incrementedName(const QString &text, int steps);
+/// Returns the IPv4 address `steps` after `address`, skipping addresses that end in .0 or .255.
+/// Text that is not an IPv4 address is passed to incrementedName().
+QString incrementedAddress(const QString &address, int steps);
+/// Returns `folder` with its trailing number increased by `steps`, as in /opt/das1. Returns
+/// `folder` unchanged if it ends in a dotted version number or in no number.
+QString incrementedFolder(const QString &folder, int steps);
+/// Returns `name`, incremented as often as needed to differ from all `usedNames`, ignoring case.
+QString firstUnusedName(const QString &name, const QStringList &usedNames);
+/// Returns `id`, incremented as often as needed to differ from all node IDs in the plan.
+QString firstUnusedNodeId(const ClusterPlan &plan, const QString &id);
 
-/// `text`, which belongs to the node `fromId`, for the node `toId`: "dasnode1" becomes "dasnode2".
-/// A null string if `text` does not hold the id.
-QString renamedFor(const QString &text, const QString &fromId, const QString &toId);
+/// Returns `text` with the node ID `fromId` replaced by `toId`: for "node1" and "node2", "dasnode1"
+/// becomes "dasnode2". Returns a null string if `text` does not contain `fromId`.
+QString withNodeIdReplaced(const QString &text, const QString &fromId, const QString &toId);
 
-/// The last node with these roles, else the last one.
-NodePlan neighbourOf(const ClusterPlan &plan, Roles roles);
-/// What a new node is like beside `neighbour` (nullptr: there is none): its id counts up, names and
-/// folders follow the neighbour's pattern. Its address only the user knows: the next one may be
-/// somebody else's machine.
-NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *neighbour);
-/// Gives `node`, whose id and address are set, host names, database and home in the pattern of
-/// `neighbour`, where they are still empty.
-void deriveNames(const ClusterPlan &plan, const NodePlan &neighbour, NodePlan &node);
+/// Returns the node on which a new node with `roles` is modelled: the last node with exactly these
+/// roles, or else the last node. Returns a default-constructed node if the plan has no nodes.
+NodePlan templateNodeFor(const ClusterPlan &plan, Roles roles);
+/// Returns a new node with the next free ID and with the roles and naming pattern of
+/// `templateNode`, which may be nullptr. The address is left empty, because the next address may
+/// belong to an unrelated host.
+NodePlan suggestedNode(const ClusterPlan &plan, const NodePlan *templateNode);
+/// Fills in the empty host names, database name and installation folder of `node`, following the
+/// pattern of `templateNode`. The ID and address of `node` must already be set.
+void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan &node);
 
 } // namespace das
