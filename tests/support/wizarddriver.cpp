@@ -15,7 +15,7 @@ namespace das::test {
 using namespace Qt::StringLiterals;
 
 void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
-                           const QString & /*folderKey*/, const PathAnswer &answer)
+                           const QString & /*folderKey*/, const PathCallback &answer)
 {
     shown.append(title);
     if (!path.isEmpty())
@@ -24,7 +24,7 @@ void FakeDialogs::openFile(const QString &title, const QString & /*filter*/,
 
 void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
                            const QString & /*folderKey*/, const QString & /*proposal*/,
-                           const PathAnswer &answer)
+                           const PathCallback &answer)
 {
     shown.append(title);
     if (!path.isEmpty())
@@ -32,7 +32,7 @@ void FakeDialogs::saveFile(const QString &title, const QString & /*filter*/,
 }
 
 void FakeDialogs::chooseFolder(const QString &title, const QString & /*folderKey*/,
-                               const PathAnswer &answer)
+                               const PathCallback &answer)
 {
     shown.append(title);
     if (!path.isEmpty())

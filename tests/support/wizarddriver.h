@@ -21,11 +21,11 @@ public:
     FakeDialogs() : Dialogs(nullptr) {}
 
     void openFile(const QString &title, const QString &filter, const QString &folderKey,
-                  const PathAnswer &answer) override;
+                  const PathCallback &answer) override;
     void saveFile(const QString &title, const QString &filter, const QString &folderKey,
-                  const QString &proposal, const PathAnswer &answer) override;
+                  const QString &proposal, const PathCallback &answer) override;
     void chooseFolder(const QString &title, const QString &folderKey,
-                      const PathAnswer &answer) override;
+                      const PathCallback &answer) override;
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;
     void ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
              const std::function<void(bool)> &answer) override;
@@ -36,7 +36,7 @@ public:
                   const QList<FieldHelp> &fields) override;
 
     QString path; ///< empty: the dialog is cancelled
-    SaveAnswer saveAnswer = SaveAnswer::GoOnEditing;
+    SaveAnswer saveAnswer = SaveAnswer::KeepEditing;
     bool yesAnswer = true;
     QStringList shown;         ///< every question and message
     QStringList confirmations; ///< The questions whose default answer is the safe one.

@@ -342,7 +342,7 @@ private slots:
         Window window(u"databases"_s, {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
         window.driver.session().update(
             u"user"_s, [](ClusterPlan &plan) { plan.connection().user = u"root"_s; });
-        const qsizetype before = countIssues(window.page()->ownIssues()).warnings;
+        const qsizetype before = countIssues(window.page()->pageIssues()).warnings;
         window.test();
         QCOMPARE(window.stepSummary(u"databases"_s),
                  before == 0 ? u"1 warning"_s : u"%1 warnings"_s.arg(before + 1));
@@ -353,7 +353,7 @@ private slots:
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.goTo(u"topology"_s);
         window.goTo(u"write"_s);
-        window.page()->focusConnections();
+        window.page()->focusConnectionTest();
         QCOMPARE(window.driver.step(), u"topology"_s);
         window.driver.click(u"nextReason"_s);
         QCOMPARE(QApplication::focusWidget(), window.driver.find(u"testAllButton"_s));

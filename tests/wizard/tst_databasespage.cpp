@@ -461,7 +461,7 @@ void TestDatabasesPage::focusWhere_FindsFieldAndCell()
     QApplication::setActiveWindow(screen.page.get());
     auto *tabs = screen.find<QTabBar>("connectionTabs");
     tabs->setCurrentIndex(1);
-    QVERIFY(screen.page->focusWhere(where));
+    QVERIFY(screen.page->focusField(where));
     QTEST(QApplication::focusWidget()->objectName(), "widget");
     QTEST(tabs->currentIndex(), "tab");
     if (row >= 0)
@@ -535,13 +535,13 @@ void TestDatabasesPage::emptyHost_IsNoIssueBeforeItWasTouched()
     plan.connection().host.clear();
     Screen screen(plan);
     QVERIFY(!screen.page->isComplete());
-    QCOMPARE(countIssues(screen.page->ownMissing()).errors, 1);
-    QCOMPARE(countIssues(screen.page->ownIssues()).errors, 0);
+    QCOMPARE(countIssues(screen.page->missingValueIssues()).errors, 1);
+    QCOMPARE(countIssues(screen.page->pageIssues()).errors, 0);
     screen.fill("mysqlHostEdit", u"db"_s);
     QVERIFY(screen.page->isComplete());
     screen.fill("mysqlHostEdit", {});
     QVERIFY(!screen.page->isComplete());
-    QCOMPARE(countIssues(screen.page->ownIssues()).errors, 1);
+    QCOMPARE(countIssues(screen.page->pageIssues()).errors, 1);
 }
 
 void TestDatabasesPage::host_HasTheFocusFirst()

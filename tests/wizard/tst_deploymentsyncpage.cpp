@@ -149,7 +149,7 @@ void TestDeploymentSyncPage::focusWhere_FindsTheField()
 {
     QFETCH(const QString, where);
     const Screen screen;
-    QVERIFY(screen.page->focusWhere(where));
+    QVERIFY(screen.page->focusField(where));
 }
 
 QTEST_MAIN(TestDeploymentSyncPage)

@@ -290,10 +290,10 @@ private slots:
         sample.givePasswords();
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
-        QVERIFY(sample.page()->holdsWindow());
+        QVERIFY(sample.page()->blocksNavigation());
         QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
-        QTRY_VERIFY(!sample.page()->holdsWindow());
+        QTRY_VERIFY(!sample.page()->blocksNavigation());
         QCOMPARE(sample.headline(), u"Stopped. Nothing was created"_s);
         QVERIFY(!QFileInfo::exists(sample.path(u"out"_s)));
         QVERIFY(sample.page()->isComplete());

@@ -296,10 +296,10 @@ void TestEventStorePage::tab_VisitsTheFieldsFromTopToBottom()
 void TestEventStorePage::focusWhere_SelectsTheHost()
 {
     const Screen screen;
-    QVERIFY(screen.page->focusWhere(u"hosts/hbase3.example.com"_s));
+    QVERIFY(screen.page->focusField(u"hosts/hbase3.example.com"_s));
     QCOMPARE(screen.find<PlanTable>("hostsTable")->currentIndex().row(), 2);
-    QVERIFY(!screen.page->focusWhere(u"hosts/unknown"_s));
-    QVERIFY(screen.page->focusWhere(u"eventStore/hdfs"_s));
+    QVERIFY(!screen.page->focusField(u"hosts/unknown"_s));
+    QVERIFY(screen.page->focusField(u"eventStore/hdfs"_s));
 }
 
 QTEST_MAIN(TestEventStorePage)

@@ -148,7 +148,7 @@ private slots:
         QFETCH(const bool, isFound);
         DomainForm under;
         under.edit->setFocus();
-        QCOMPARE(under.form.focusWhere(where), isFound);
+        QCOMPARE(under.form.focusField(where), isFound);
         QCOMPARE(under.other->hasFocus(), isFound);
     }
 

@@ -232,7 +232,7 @@ private slots:
         sample.driver.dialogs().yesAnswer = false;
         QVERIFY(!sample.page()->validatePage());
         QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"1 server is running"_s));
-        QVERIFY(!sample.page()->holdsWindow());
+        QVERIFY(!sample.page()->blocksNavigation());
         QCOMPARE(sample.difference(), QString());
         sample.driver.dialogs().yesAnswer = true;
         sample.write();
@@ -341,10 +341,10 @@ private slots:
         WizardWithHomes sample;
         sample.givePasswords();
         QVERIFY(!sample.page()->validatePage());
-        QVERIFY(sample.page()->holdsWindow());
+        QVERIFY(sample.page()->blocksNavigation());
         QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
-        QTRY_VERIFY(!sample.page()->holdsWindow());
+        QTRY_VERIFY(!sample.page()->blocksNavigation());
         QCOMPARE(sample.headline(), u"Stopped. Nothing was changed"_s);
         QCOMPARE(sample.difference(), QString());
     }

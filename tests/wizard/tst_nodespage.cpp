@@ -375,7 +375,7 @@ void TestNodesPage::databases_show_where_the_nodes_have_some()
 void TestNodesPage::issues_are_fixed_and_gone_to()
 {
     model().setData(model().cell(1, NodeColumn::Database), plan().nodes[0].database);
-    QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusWhere(u"nodes/1/database"_s));
+    QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusField(u"nodes/1/database"_s));
     QCOMPARE(table().view(), NodeView::NamesAndFolders);
     QCOMPARE(m_driver->find<QTabBar>(u"nodesViewTabs"_s)->currentIndex(), 1);
     QCOMPARE(table().currentIndex(), model().cell(1, NodeColumn::Database));

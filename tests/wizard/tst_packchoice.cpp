@@ -303,7 +303,7 @@ void TestPackChoice::trace_of_a_server_is_named()
     const QStringList notices = seenTexts(driver, u"noticeTitle"_s);
     QCOMPARE_EQ(notices.size(), notice.isEmpty() ? 0 : 1);
     QVERIFY(driver.isNextEnabled());
-    const QList<Issue> own = driver.wizard().page(u"start"_s)->ownIssues();
+    const QList<Issue> own = driver.wizard().page(u"start"_s)->pageIssues();
     QCOMPARE_EQ(own.size(), notices.size());
     if (notice.isEmpty())
         return;

@@ -203,7 +203,7 @@ private slots:
         const QAbstractItemModelTester tester(
             sample.driver.find<QTableView>(u"rolloutTable"_s)->model());
         QCOMPARE(sample.headline(), u"Checking 7 nodes"_s);
-        QVERIFY(!sample.page()->holdsWindow());
+        QVERIFY(!sample.page()->blocksNavigation());
         sample.seeAll();
         QCOMPARE(sample.cell(6, RolloutModel::TextColumn).data().toString(),
                  u"Debian 12, Java 8, 41 GB free"_s);
@@ -226,7 +226,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s, test::kComputing);
         QCOMPARE(sample.driver.dialogs().shown.size(), 1);
         QVERIFY(!sample.page()->validatePage()); // it would deploy again
-        QTRY_VERIFY(!sample.page()->holdsWindow());
+        QTRY_VERIFY(!sample.page()->blocksNavigation());
     }
 
     void newHostsAreTrustedTogether()
@@ -372,7 +372,7 @@ private slots:
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.icon(0, RolloutModel::JoinedColumn), u"ok"_s,
                                   test::kComputing);
-        QVERIFY(sample.page()->holdsWindow());
+        QVERIFY(sample.page()->blocksNavigation());
         QTRY_VERIFY(sample.driver.find(u"stopWritingButton"_s)->isVisible());
         sample.driver.shot(u"rollout-progress"_s);
         QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),

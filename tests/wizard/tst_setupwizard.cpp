@@ -400,8 +400,8 @@ private slots:
         QTest::addColumn<SaveAnswer>("answer");
         QTest::addColumn<bool>("closes");
         QTest::addColumn<bool>("isSaved");
-        QTest::newRow("nothing to lose") << false << SaveAnswer::GoOnEditing << true << false;
-        QTest::newRow("go on editing") << true << SaveAnswer::GoOnEditing << false << false;
+        QTest::newRow("nothing to lose") << false << SaveAnswer::KeepEditing << true << false;
+        QTest::newRow("go on editing") << true << SaveAnswer::KeepEditing << false << false;
         QTest::newRow("without saving") << true << SaveAnswer::CloseWithoutSaving << true << false;
         QTest::newRow("save") << true << SaveAnswer::Save << true << true;
     }

@@ -241,7 +241,7 @@ private slots:
     void enter_and_double_click_go_to_the_field()
     {
         Page page(sharedAddress());
-        const QSignalSpy spy(page.page(), &PlanPage::goToRequested);
+        const QSignalSpy spy(page.page(), &PlanPage::goToFieldRequested);
         page.boxes().selectBox(u"node:indexer1"_s);
         QTest::keyClick(page.view, Qt::Key_Return);
         QTest::mouseDClick(page.view->viewport(), Qt::LeftButton, {},

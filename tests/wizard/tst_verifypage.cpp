@@ -307,7 +307,7 @@ private slots:
         sample.driver.shot(u"verify-known-error"_s);
         sample.driver.click(u"copyReportButton"_s);
         QVERIFY(!QGuiApplication::clipboard()->text().contains(u"s3cret"_s));
-        QVERIFY(sample.page()->stepThrough(true));
+        QVERIFY(sample.page()->goToNextItem(true));
         QTRY_VERIFY(qobject_cast<IssuePanel *>(QApplication::focusWidget()) != nullptr);
     }
 

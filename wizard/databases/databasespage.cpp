@@ -110,7 +110,7 @@ StepStatus DatabasesPage::status() const
     return withFailedTests({.summary = summary}, m_connection->counts());
 }
 
-bool DatabasesPage::focusWhere(const QString &where)
+bool DatabasesPage::focusField(const QString &where)
 {
     if (const QModelIndex cell = m_model->cellOf(where); cell.isValid()) {
         m_table->setCurrentIndex(cell);
@@ -123,7 +123,7 @@ bool DatabasesPage::focusWhere(const QString &where)
         const DatabaseConnection wanted = connectionNamed(plan(), where.section(u'/', 1, 1));
         m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(wanted)));
     }
-    return PlanPage::focusWhere(where);
+    return PlanPage::focusField(where);
 }
 
 QString DatabasesPage::helpText() const
@@ -280,14 +280,14 @@ void DatabasesPage::addServer()
     QString added;
     session().update(tr("new connection"),
                      [&added](ClusterPlan &plan) { added = addConnection(plan); });
-    focusWhere(u"connections/%1/host"_s.arg(added));
+    focusField(u"connections/%1/host"_s.arg(added));
 }
 
 void DatabasesPage::removeServer()
 {
     session().update(tr("removal of a connection"),
                      [name = chosen()](ClusterPlan &plan) { removeConnection(plan, name); });
-    focusWhere(connectionKey("host"_L1));
+    focusField(connectionKey("host"_L1));
 }
 
 void DatabasesPage::askToCreate(const QStringList &names)

@@ -27,7 +27,7 @@ public:
     explicit DatabasesPage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusWhere(const QString &where) override;
+    bool focusField(const QString &where) override;
     QString helpText() const override;
 
 protected:

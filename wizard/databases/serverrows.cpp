@@ -235,7 +235,7 @@ void ServerRows::editUrl()
 {
     m_editedUrls.insert(m_name);
     m_page.reload();
-    m_form.focusWhere(connectionKey("url"_L1));
+    m_form.focusField(connectionKey("url"_L1));
 }
 
 void ServerRows::leaveUrl()
@@ -244,7 +244,7 @@ void ServerRows::leaveUrl()
     m_session.update(tr("change to host and port"),
                      [this](ClusterPlan &plan) { connectionNamed(plan, m_name).url.clear(); });
     m_page.reload();
-    m_form.focusWhere(connectionKey("host"_L1));
+    m_form.focusField(connectionKey("host"_L1));
 }
 
 QString ServerRows::driverText(const DatabaseConnection &connection) const

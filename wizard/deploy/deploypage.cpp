@@ -121,12 +121,12 @@ QString DeployPage::helpText() const
               "you can read them.");
 }
 
-void DeployPage::focusConnections()
+void DeployPage::focusConnectionTest()
 {
     emit stepRequested(u"topology"_s); // where all of them can be tested
 }
 
-bool DeployPage::holdsWindow() const
+bool DeployPage::blocksNavigation() const
 {
     return m_phase == DeployPhase::Writing;
 }
@@ -345,7 +345,7 @@ void DeployPage::showDelivery()
 void DeployPage::goToRemedy()
 {
     if (m_phase == DeployPhase::Ready && hasErrors())
-        emit goToRequested(session().issues().first().where);
+        emit goToFieldRequested(session().issues().first().where);
     else
         m_target->remedy();
 }

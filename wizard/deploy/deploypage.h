@@ -31,8 +31,8 @@ public:
     StepStatus status() const override;
     QString reasonNotReady() const override;
     QString helpText() const override;
-    void focusConnections() override;
-    bool holdsWindow() const override;
+    void focusConnectionTest() override;
+    bool blocksNavigation() const override;
     /// Next does the deed first; once it is done it goes on. On the Backups tab it only leads to
     /// the Deploy tab.
     bool validatePage() override;

@@ -163,7 +163,7 @@ void HomesTarget::remedy()
     }
     if (m_reading == Reading::Done && !m_reviews.isEmpty() &&
         std::ranges::all_of(m_reviews, isAway))
-        return emit page().goToRequested(u"nodes/0/home"_s);
+        return emit page().goToFieldRequested(u"nodes/0/home"_s);
     outdate();
     emit outdated();
 }

@@ -64,13 +64,13 @@ StepStatus DeploymentSyncPage::status() const
     return withFailedTests({.summary = summary}, m_connection->counts());
 }
 
-bool DeploymentSyncPage::focusWhere(const QString &where)
+bool DeploymentSyncPage::focusField(const QString &where)
 {
     if (where == kKind) {
         (m_svn->isChosen() ? m_svn : m_none)->button()->setFocus(Qt::OtherFocusReason);
         return true;
     }
-    return m_form->focusWhere(where);
+    return m_form->focusField(where);
 }
 
 QString DeploymentSyncPage::helpText() const

@@ -18,7 +18,7 @@ public:
     explicit DeploymentSyncPage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusWhere(const QString &where) override;
+    bool focusField(const QString &where) override;
     QString helpText() const override;
 
 protected:

@@ -55,7 +55,7 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     row->addWidget(m_fix, 0, Qt::AlignVCenter);
     row->addWidget(m_goTo, 0, Qt::AlignVCenter);
     connect(m_fix, &QPushButton::clicked, this, &SelectionPanel::fixRequested);
-    connect(m_goTo, &QPushButton::clicked, this, &SelectionPanel::goToRequested);
+    connect(m_goTo, &QPushButton::clicked, this, &SelectionPanel::goToFieldRequested);
     showNothing();
 }
 

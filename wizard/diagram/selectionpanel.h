@@ -28,7 +28,7 @@ public:
 
 signals:
     void fixRequested();
-    void goToRequested();
+    void goToFieldRequested();
 
 private:
     ElidedLabel *m_name;

@@ -63,7 +63,7 @@ TopologyPage::TopologyPage(PlanSession &session)
     connect(&m_view->boxes(), &DiagramScene::boxActivated, this, &TopologyPage::goTo);
     connect(m_table, &TopologyTableView::selectedBoxChanged, this, &TopologyPage::select);
     connect(m_table, &TopologyTableView::boxActivated, this, &TopologyPage::goTo);
-    connect(m_panel, &SelectionPanel::goToRequested, this, [this] { goTo(m_selected); });
+    connect(m_panel, &SelectionPanel::goToFieldRequested, this, [this] { goTo(m_selected); });
     connect(m_panel, &SelectionPanel::fixRequested, this, &TopologyPage::fixSelected);
     connect(m_tools, &DiagramToolBar::testAllRequested, this, &TopologyPage::testOrStop);
     connect(m_tools, &DiagramToolBar::viewChosen, m_views, &QStackedWidget::setCurrentIndex);
@@ -102,10 +102,10 @@ void TopologyPage::testConnections()
     m_tests.start();
     const bool isAsked = m_tests.counts().running == 0 && !missing.isEmpty();
     if (isAsked) // there was nothing else to test
-        emit goToRequested(passwordKey(missing.first()));
+        emit goToFieldRequested(passwordKey(missing.first()));
 }
 
-void TopologyPage::focusConnections()
+void TopologyPage::focusConnectionTest()
 {
     m_tools->focusTestAll();
 }
@@ -177,7 +177,7 @@ void TopologyPage::goTo(const QString &boxId)
     if (row == nullptr)
         return;
     const std::optional<Issue> issue = issueOf(*row);
-    emit goToRequested(issue ? issue->where : row->where);
+    emit goToFieldRequested(issue ? issue->where : row->where);
 }
 
 void TopologyPage::fixSelected()

@@ -58,11 +58,11 @@ StepStatus EventStorePage::status() const
     return withFailedTests({.summary = summary}, m_connection->counts());
 }
 
-bool EventStorePage::focusWhere(const QString &where)
+bool EventStorePage::focusField(const QString &where)
 {
     if (where.startsWith("hosts/"_L1))
         return m_hosts->focusHost(where.section(u'/', 1));
-    return m_form->focusWhere(where);
+    return m_form->focusField(where);
 }
 
 QString EventStorePage::helpText() const

@@ -19,7 +19,7 @@ public:
     explicit EventStorePage(PlanSession &session);
 
     StepStatus status() const override;
-    bool focusWhere(const QString &where) override;
+    bool focusField(const QString &where) override;
     QString helpText() const override;
 
 protected:

@@ -96,13 +96,13 @@ StepStatus NodesPage::status() const
     return {.summary = nodes, .subject = nodes};
 }
 
-bool NodesPage::focusWhere(const QString &planKey)
+bool NodesPage::focusField(const QString &planKey)
 {
-    if (!isUnder(planKey, prefixes()))
+    if (!isUnder(planKey, keyPrefixes()))
         return false;
     if (isUnder(planKey, kAdvancedKeys)) {
         m_tabs->setCurrentIndex(kAdvancedTab);
-        return PlanPage::focusWhere(planKey);
+        return PlanPage::focusField(planKey);
     }
     if (m_tabs->currentIndex() == kAdvancedTab)
         m_tabs->setCurrentIndex(0);

@@ -30,7 +30,7 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
-    bool focusWhere(const QString &planKey) override;
+    bool focusField(const QString &planKey) override;
     void testConnections() override;
 
 protected:

@@ -12,7 +12,7 @@
 #include <QStandardPaths>
 #include <QTextBrowser>
 
-// Q_INIT_RESOURCE declares a function of the global namespace.
+// Q_INIT_RESOURCE cannot be used inside a namespace.
 static void initialiseGuide()
 {
     Q_INIT_RESOURCE(guide);
@@ -22,37 +22,38 @@ namespace das {
 
 namespace {
 
-const QString kLastFolder = u"folders/last"_s;
+const QString kLastFolderKey = u"folders/last"_s;
 
-QString folderSetting(const QString &folderKey)
+QString folderSettingsKey(const QString &folderKey)
 {
     return u"folders/"_s + folderKey;
 }
 
-/// Where such a file was chosen last, or any.
-QString folderFor(const QString &folderKey)
+/// Returns the folder in which a file dialog starts: the folder last used for `folderKey`, else the
+/// folder last used for any file, else the user's Downloads or home folder.
+QString initialFolderFor(const QString &folderKey)
 {
     const QSettings settings;
-    for (const QString &key : {folderSetting(folderKey), kLastFolder}) {
+    for (const QString &key : {folderSettingsKey(folderKey), kLastFolderKey}) {
         const QString folder = settings.value(key).toString();
         if (!folder.isEmpty() && QDir(folder).exists())
             return folder;
     }
     const QString downloads = QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
-    const bool isDownloaded = folderKey == "packs"_L1 || folderKey == "jars"_L1;
-    return isDownloaded && QDir(downloads).exists() ? downloads : QDir::homePath();
+    const bool isUsuallyDownloaded = folderKey == "packs"_L1 || folderKey == "jars"_L1;
+    return isUsuallyDownloaded && QDir(downloads).exists() ? downloads : QDir::homePath();
 }
 
 void showFileDialog(QFileDialog *dialog, const QString &folderKey,
-                    const Dialogs::PathAnswer &answer)
+                    const Dialogs::PathCallback &callback)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setDirectory(folderFor(folderKey));
+    dialog->setDirectory(initialFolderFor(folderKey));
     QObject::connect(dialog, &QFileDialog::fileSelected, dialog,
-                     [folderKey, answer](const QString &path) {
-                         for (const QString &key : {folderSetting(folderKey), kLastFolder})
+                     [folderKey, callback](const QString &path) {
+                         for (const QString &key : {folderSettingsKey(folderKey), kLastFolderKey})
                              QSettings().setValue(key, QFileInfo(path).absolutePath());
-                         answer(path);
+                         callback(path);
                      });
     dialog->open();
 }
@@ -83,66 +84,68 @@ void showQuestion(QMessageBox *box, const QString &yes, QMessageBox::ButtonRole 
 Dialogs::Dialogs(QWidget *window) : m_window(window) {}
 
 void Dialogs::openFile(const QString &title, const QString &filter, const QString &folderKey,
-                       const PathAnswer &answer)
+                       const PathCallback &callback)
 {
     auto *dialog = new QFileDialog(m_window, title, {}, filter);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    showFileDialog(dialog, folderKey, answer);
+    showFileDialog(dialog, folderKey, callback);
 }
 
 void Dialogs::saveFile(const QString &title, const QString &filter, const QString &folderKey,
-                       const QString &proposal, const PathAnswer &answer)
+                       const QString &suggestedName, const PathCallback &callback)
 {
     auto *dialog = new QFileDialog(m_window, title, {}, filter);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(QFileInfo(proposal).suffix());
-    showFileDialog(dialog, folderKey, answer);
-    dialog->selectFile(proposal);
-    // Qt's own dialog selects nothing, so that a typed name would be appended.
-    if (auto *name = dialog->findChild<QLineEdit *>(u"fileNameEdit"_s))
-        name->setSelection(0, int(QFileInfo(proposal).completeBaseName().size()));
+    dialog->setDefaultSuffix(QFileInfo(suggestedName).suffix());
+    showFileDialog(dialog, folderKey, callback);
+    dialog->selectFile(suggestedName);
+    // Select the base name so that typing replaces it. Qt's non-native dialog selects nothing.
+    if (auto *fileNameEdit = dialog->findChild<QLineEdit *>(u"fileNameEdit"_s))
+        fileNameEdit->setSelection(0, int(QFileInfo(suggestedName).completeBaseName().size()));
 }
 
-void Dialogs::chooseFolder(const QString &title, const QString &folderKey, const PathAnswer &answer)
+void Dialogs::chooseFolder(const QString &title, const QString &folderKey,
+                           const PathCallback &callback)
 {
     auto *dialog = new QFileDialog(m_window, title);
     dialog->setFileMode(QFileDialog::Directory);
     dialog->setOption(QFileDialog::ShowDirsOnly);
-    showFileDialog(dialog, folderKey, answer);
+    showFileDialog(dialog, folderKey, callback);
 }
 
-void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer)
+void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &callback)
 {
     QMessageBox *box =
         newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName));
     QPushButton *save = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
     QPushButton *discard =
         box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
-    QPushButton *goOn = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
+    QPushButton *keepEditing = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
     box->setDefaultButton(save);
-    box->setEscapeButton(goOn);
-    connect(box, &QMessageBox::finished, box, [box, save, discard, answer] {
+    box->setEscapeButton(keepEditing);
+    connect(box, &QMessageBox::finished, box, [box, save, discard, callback] {
         if (box->clickedButton() == save)
-            answer(SaveAnswer::Save);
+            callback(SaveAnswer::Save);
         else if (box->clickedButton() == discard)
-            answer(SaveAnswer::CloseWithoutSaving);
+            callback(SaveAnswer::CloseWithoutSaving);
         else
-            answer(SaveAnswer::GoOnEditing);
+            callback(SaveAnswer::KeepEditing);
     });
     box->open();
 }
 
-void Dialogs::ask(const QString &text, const QString &detail, const QString &yes, const QString &no,
-                  const std::function<void(bool)> &answer)
+void Dialogs::ask(const QString &text, const QString &detail, const QString &acceptText,
+                  const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    showQuestion(newMessageBox(m_window, text, detail), yes, QMessageBox::AcceptRole, no, answer);
+    showQuestion(newMessageBox(m_window, text, detail), acceptText, QMessageBox::AcceptRole,
+                 rejectText, callback);
 }
 
-void Dialogs::confirm(const QString &text, const QString &detail, const QString &yes,
-                      const QString &no, const std::function<void(bool)> &answer)
+void Dialogs::confirm(const QString &text, const QString &detail, const QString &acceptText,
+                      const QString &rejectText, const std::function<void(bool)> &callback)
 {
-    showQuestion(newMessageBox(m_window, text, detail), yes, QMessageBox::DestructiveRole, no,
-                 answer);
+    showQuestion(newMessageBox(m_window, text, detail), acceptText, QMessageBox::DestructiveRole,
+                 rejectText, callback);
 }
 
 void Dialogs::showText(const QString &text, const QString &detail)
@@ -154,14 +157,14 @@ void Dialogs::showText(const QString &text, const QString &detail)
 
 void Dialogs::showHelp(const QString &title, const QString &text, const QList<FieldHelp> &fields)
 {
-    QString page = u"<p>%1</p>"_s.arg(text.toHtmlEscaped());
+    QString html = u"<p>%1</p>"_s.arg(text.toHtmlEscaped());
     for (const FieldHelp &field : fields)
-        page += u"<p><b>%1</b><br>%2</p>"_s.arg(field.label.toHtmlEscaped(),
+        html += u"<p><b>%1</b><br>%2</p>"_s.arg(field.label.toHtmlEscaped(),
                                                 field.text.toHtmlEscaped());
     initialiseGuide();
-    page += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
+    html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
         tr("User's guide").toHtmlEscaped());
-    openReader(m_window, title)->setHtml(page);
+    openReader(m_window, title)->setHtml(html);
 }
 
 void Dialogs::showError(const QString &text, const Error &error)

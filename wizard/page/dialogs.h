@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Declares the file dialogs and message boxes of the wizard. Pages reach them through
+/// PlanPage::dialogs(), and the tests substitute a subclass that gives scripted answers.
 #include "support/result.h"
 #include "widgets/fieldhelp.h"
 
@@ -12,36 +15,40 @@
 
 namespace das {
 
-enum class SaveAnswer : quint8 { Save, CloseWithoutSaving, GoOnEditing };
+enum class SaveAnswer : quint8 { Save, CloseWithoutSaving, KeepEditing };
 
-/// Everything that asks the user in a window of its own. The answer comes later, to the callback:
-/// no nested event loops. Tests put their own answers in its place.
+/// Opens the wizard's modal dialogs. Each function returns immediately and passes the user's answer
+/// to a callback later, so that no nested event loop runs.
 class Dialogs : public QObject {
     Q_OBJECT
 
 public:
-    using PathAnswer = std::function<void(const QString &path)>; ///< not called when cancelled
+    /// Receives the path that the user chose. It is not called if the user cancels the dialog.
+    using PathCallback = std::function<void(const QString &path)>;
 
     explicit Dialogs(QWidget *window);
 
-    /// `folderKey` names what is looked for ("plans", "packs", "jars"): the folder is remembered.
+    /// Asks the user to choose an existing file. `folderKey` names the kind of file ("plans",
+    /// "packs" or "jars"); the dialog starts in the folder that was last used for that kind.
     virtual void openFile(const QString &title, const QString &filter, const QString &folderKey,
-                          const PathAnswer &answer);
+                          const PathCallback &callback);
     virtual void saveFile(const QString &title, const QString &filter, const QString &folderKey,
-                          const QString &proposal, const PathAnswer &answer);
+                          const QString &suggestedName, const PathCallback &callback);
     virtual void chooseFolder(const QString &title, const QString &folderKey,
-                              const PathAnswer &answer);
-    /// "Save changes to orders-cluster before closing?"
-    virtual void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer);
-    /// A question whose two answers are verbs; `answer` gets true for `yes`.
-    virtual void ask(const QString &text, const QString &detail, const QString &yes,
-                     const QString &no, const std::function<void(bool)> &answer);
+                              const PathCallback &callback);
+    /// Asks whether to save the unsaved changes of the plan `planName` before closing it.
+    virtual void askToSave(const QString &planName,
+                           const std::function<void(SaveAnswer)> &callback);
+    /// Asks a question with two buttons, whose texts should be verbs. `callback` receives true if
+    /// the user clicks the button labelled `acceptText`.
+    virtual void ask(const QString &text, const QString &detail, const QString &acceptText,
+                     const QString &rejectText, const std::function<void(bool)> &callback);
     /// Like ask(), for an action that overwrites, discards or stops something. The default button
     /// is `no`, so that neither Enter nor Escape starts the action.
     virtual void confirm(const QString &text, const QString &detail, const QString &yes,
                          const QString &no, const std::function<void(bool)> &answer);
     virtual void showText(const QString &text, const QString &detail);
-    /// What a page is for, each of its fields, and the way to the user's guide.
+    /// Shows the help of a page: `text`, the help of each field, and a link to the user's guide.
     virtual void showHelp(const QString &title, const QString &text,
                           const QList<FieldHelp> &fields);
     virtual void showError(const QString &text, const Error &error);

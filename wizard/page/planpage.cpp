@@ -29,40 +29,42 @@ PlanPage::PlanPage(PlanSession &session, const QString &stepId, const QString &s
 {
 }
 
-PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList prefixes)
+PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList keyPrefixes)
     : m_session(session),
       m_heading(std::move(heading)),
       m_subtitle(std::move(subtitle)),
-      m_prefixes(std::move(prefixes))
+      m_keyPrefixes(std::move(keyPrefixes))
 {
-    // Below QWizard's frame labels would draw in Text instead of WindowText.
+    // Labels would otherwise inherit QWizard's Base background and use the Text colour instead of
+    // WindowText.
     setBackgroundRole(QPalette::Window);
     setAccessibleName(m_heading);
     buildHeader();
-    applyGrid();
-    const auto follow = [this] {
+    updateMetrics();
+    const auto reloadIfVisible = [this] {
         if (isVisible())
             reload();
     };
-    connect(&session, &PlanSession::planChanged, this, follow);
-    connect(&session, &PlanSession::issuesChanged, this, follow);
+    connect(&session, &PlanSession::planChanged, this, reloadIfVisible);
+    connect(&session, &PlanSession::issuesChanged, this, reloadIfVisible);
 }
 
-QList<Issue> PlanPage::ownIssues() const
+QList<Issue> PlanPage::pageIssues() const
 {
-    return m_session.issuesUnder(m_prefixes);
+    return m_session.issuesUnder(m_keyPrefixes);
 }
 
-QList<Issue> PlanPage::ownMissing() const
+QList<Issue> PlanPage::missingValueIssues() const
 {
     QList<Issue> missing = m_session.missing();
-    missing.removeIf([this](const Issue &issue) { return !isUnder(issue.where, m_prefixes); });
+    missing.removeIf([this](const Issue &issue) { return !isUnder(issue.where, m_keyPrefixes); });
     return missing;
 }
 
 bool PlanPage::isComplete() const
 {
-    return countIssues(ownIssues() + ownMissing()).errors == 0 && reasonNotReady().isEmpty();
+    return countIssues(pageIssues() + missingValueIssues()).errors == 0 &&
+           reasonNotReady().isEmpty();
 }
 
 void PlanPage::initializePage()
@@ -71,22 +73,22 @@ void PlanPage::initializePage()
     m_session.markVisited(objectName().section(u'-', 1));
 }
 
-bool PlanPage::focusWhere(const QString &where)
+bool PlanPage::focusField(const QString &planKey)
 {
-    return m_form != nullptr && m_form->focusWhere(where);
+    return m_form != nullptr && m_form->focusField(planKey);
 }
 
-void PlanPage::focusStart()
+void PlanPage::focusInitialField()
 {
-    const QList<Issue> missing = ownMissing();
-    if (!missing.isEmpty() && focusWhere(missing.first().where))
+    const QList<Issue> missing = missingValueIssues();
+    if (!missing.isEmpty() && focusField(missing.first().where))
         return;
-    const QList<QWidget *> stops = tabStops();
-    const auto first = std::ranges::find_if(stops, [](const QWidget *stop) {
-        return stop->isVisible() && stop->isEnabled() && stop->focusProxy() == nullptr;
+    const QList<QWidget *> candidates = tabStops();
+    const auto firstStop = std::ranges::find_if(candidates, [](const QWidget *widget) {
+        return widget->isVisible() && widget->isEnabled() && widget->focusProxy() == nullptr;
     });
-    if (first != stops.end())
-        (*first)->setFocus(Qt::OtherFocusReason);
+    if (firstStop != candidates.end())
+        (*firstStop)->setFocus(Qt::OtherFocusReason);
 }
 
 QList<QWidget *> PlanPage::tabStops() const
@@ -108,17 +110,17 @@ Dialogs &PlanPage::dialogs() const
 
 void PlanPage::testConnections()
 {
-    if (m_connection != nullptr && m_connection->isVisibleTo(this))
-        m_connection->start();
+    if (m_connectionPanel != nullptr && m_connectionPanel->isVisibleTo(this))
+        m_connectionPanel->start();
 }
 
-void PlanPage::focusConnections()
+void PlanPage::focusConnectionTest()
 {
-    if (m_connection == nullptr)
+    if (m_connectionPanel == nullptr)
         return;
     if (m_form != nullptr)
-        m_form->ensureWidgetVisible(m_connection);
-    m_connection->button()->setFocus(Qt::OtherFocusReason);
+        m_form->ensureWidgetVisible(m_connectionPanel);
+    m_connectionPanel->button()->setFocus(Qt::OtherFocusReason);
 }
 
 Form *PlanPage::addForm(QVBoxLayout *layout)
@@ -130,23 +132,23 @@ Form *PlanPage::addForm(QVBoxLayout *layout)
 
 ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelSetup &setup)
 {
-    m_connection = new ConnectionPanel(m_session, setup);
-    connect(m_connection, &ConnectionPanel::passwordWanted, this, &PlanPage::focusWhere);
+    m_connectionPanel = new ConnectionPanel(m_session, setup);
+    connect(m_connectionPanel, &ConnectionPanel::passwordWanted, this, &PlanPage::focusField);
     if (m_form == nullptr) {
-        m_body->addWidget(m_connection);
+        m_body->addWidget(m_connectionPanel);
     } else {
         m_form->addGap();
-        m_connection->addTo(*m_form);
+        m_connectionPanel->addTo(*m_form);
     }
-    return m_connection;
+    return m_connectionPanel;
 }
 
-IssueStrip *PlanPage::newIssueStrip(const QStringList &prefixes, const QString &objectName)
+IssueStrip *PlanPage::newIssueStrip(const QStringList &keyPrefixes, const QString &objectName)
 {
-    auto *strip = new IssueStrip(m_session, prefixes, this);
+    auto *strip = new IssueStrip(m_session, keyPrefixes, this);
     strip->setObjectName(objectName);
-    connect(strip, &IssueStrip::activated, this, &PlanPage::focusWhere);
-    connect(strip, &IssueStrip::fixed, this, &PlanPage::focusWhere);
+    connect(strip, &IssueStrip::activated, this, &PlanPage::focusField);
+    connect(strip, &IssueStrip::fixed, this, &PlanPage::focusField);
     return strip;
 }
 
@@ -154,18 +156,18 @@ void PlanPage::changeEvent(QEvent *event)
 {
     QWizardPage::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        applyGrid();
+        updateMetrics();
 }
 
 void PlanPage::buildHeader()
 {
     auto *page = new QVBoxLayout(this);
     auto *header = new WrappingRow(1);
-    m_headerTexts = new QVBoxLayout;
-    m_title = newHeading(m_heading, kTitleScale);
-    m_headerTexts->addWidget(m_title);
-    m_headerTexts->addWidget(new SecondaryLabel(m_subtitle));
-    header->addLayout(m_headerTexts, 1);
+    m_headerTextLayout = new QVBoxLayout;
+    m_titleLabel = newHeading(m_heading, kTitleScale);
+    m_headerTextLayout->addWidget(m_titleLabel);
+    m_headerTextLayout->addWidget(new SecondaryLabel(m_subtitle));
+    header->addLayout(m_headerTextLayout, 1);
     m_headerButtons = new QHBoxLayout;
     header->addLayout(m_headerButtons);
     page->addLayout(header);
@@ -174,15 +176,15 @@ void PlanPage::buildHeader()
     page->addWidget(body, 1);
 }
 
-void PlanPage::applyGrid()
+void PlanPage::updateMetrics()
 {
     const Grid grid(this);
     layout()->setContentsMargins(grid.g(1.5), grid.g(1.25), grid.g(1.5), grid.g(1));
     layout()->setSpacing(grid.g(1));
-    m_headerTexts->setSpacing(grid.g(1.0 / 6));
+    m_headerTextLayout->setSpacing(grid.g(1.0 / 6));
     m_headerButtons->setSpacing(grid.g(1.0 / 2));
     m_body->setSpacing(grid.g(1.0 / 2));
-    m_title->setFont(scaled(font(), kTitleScale, QFont::DemiBold));
+    m_titleLabel->setFont(scaled(font(), kTitleScale, QFont::DemiBold));
 }
 
 } // namespace das

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Declares the base class of all wizard pages. The window (SetupWizard) creates the pages from
+/// window/pagetable.cpp and controls them through this interface.
 #include "page/dialogs.h"
 #include "session/plansession.h"
 #include "steps/stepnames.h"
@@ -19,12 +22,12 @@ class IssueStrip;
 class Form;
 struct ConnectionPanelSetup;
 
-/// A page of the wizard. It shows a part of the session's plan and changes it through
-/// PlanSession::update(); it has no rules of its own.
+/// A page of the wizard. A page shows part of the session's plan and changes it through
+/// PlanSession::update(). Validation rules belong to the model, not to the page.
 ///
-/// To write one: derive, build the widgets in the constructor, give load() and status(), and add
-/// its rows in pagetable.cpp and steps/stepnames.cpp. A page that is a form needs little more than
-/// its fields:
+/// To add a page, derive from this class, build the widgets in the constructor, implement load()
+/// and status(), and register the page in pagetable.cpp and steps/stepnames.cpp. A page that
+/// consists of a form needs little more than its fields:
 ///
 ///     class SparkPage : public PlanPage {
 ///         Q_OBJECT
@@ -32,7 +35,7 @@ struct ConnectionPanelSetup;
 ///         explicit SparkPage(PlanSession &session)
 ///             : PlanPage(session, u"spark"_s, tr("What analyzers run on."))
 ///         {
-///             m_form = addForm();                   // scrolls, never sideways
+///             m_form = addForm();
 ///             FormRow *row = m_form->addRow();
 ///             row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
 ///             row->setExplanation(tr("One master is active, the others are on standby."));
@@ -41,115 +44,127 @@ struct ConnectionPanelSetup;
 ///         {
 ///             return {.summary = tr("%n Spark master(s)", nullptr, plan().spark.masterCount)};
 ///         }
-///         QString helpText() const override { return tr("The help of F1. Each page needs one."); }
+///         QString helpText() const override { return tr("Configure the Spark masters."); }
 ///     protected:
 ///         void load(const ClusterPlan &plan) override { m_form->load(plan); }
 ///     private:
 ///         Form *m_form = nullptr;
 ///     };
 ///
-/// A table page adds its table to body() with a stretch of 1 and a IssueStrip below it, and
-/// overrides focusWhere().
+/// A page with a table adds the table to body() with a stretch factor of 1, adds an IssueStrip
+/// below it, and overrides focusField().
 class PlanPage : public QWizardPage {
     Q_OBJECT
 
 public:
-    /// The page of a step of steps/stepnames.cpp. `subtitle`: one line that says why it exists.
+    /// Creates the page for a step that is registered in steps/stepnames.cpp. `subtitle` is one
+    /// line that explains the purpose of the page.
     PlanPage(PlanSession &session, const QString &stepId, const QString &subtitle);
-    /// `prefixes`: the keys of the plan file that the page shows; their issues are its own.
-    PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList prefixes);
+    /// Creates a page that shows the plan keys starting with `keyPrefixes` and the issues of these
+    /// keys.
+    PlanPage(PlanSession &session, QString heading, QString subtitle, QStringList keyPrefixes);
 
     const QString &heading() const { return m_heading; }
-    const QStringList &prefixes() const { return m_prefixes; }
-    QList<Issue> ownIssues() const;
-    /// Issues of required fields that are still empty.
-    QList<Issue> ownMissing() const;
+    const QStringList &keyPrefixes() const { return m_keyPrefixes; }
+    /// Returns the session's issues for the keys of this page, errors first.
+    QList<Issue> pageIssues() const;
+    /// Returns the issues of this page's required fields that the user has not filled in yet.
+    QList<Issue> missingValueIssues() const;
 
-    /// No error in the page's keys, found or missing, and nothing in reasonNotReady(). The footer
-    /// asks for it. Never emit completeChanged(): QWizard would hide and show the whole window.
+    /// Returns true if the page has no errors or missing values and reasonNotReady() is empty.
+    ///
+    /// The wizard's footer calls this function. Never emit completeChanged(), because QWizard would
+    /// hide and show the whole window.
     bool isComplete() const final;
-    /// load(), then the page counts as visited.
+    /// Loads the plan into the widgets and marks the page as visited.
     void initializePage() final;
-    /// Going back must not clear what was typed.
+    /// Does nothing, so that the user's input is kept when the user goes back.
     void cleanupPage() final {}
 
-    /// What the side list says, apart from issues.
+    /// Returns the summary that the step list shows for this page, not counting issues.
     virtual StepStatus status() const = 0;
-    /// What Next waits for although no issue says so ("Choose a supported pack"); empty: nothing.
+    /// Returns a reason other than an issue why the user cannot continue, such as "Choose a
+    /// supported pack". Returns an empty string if there is no such reason.
     virtual QString reasonNotReady() const { return {}; }
-    /// Puts the focus on the field of a key of the plan file. False if the page has none for it.
-    virtual bool focusWhere(const QString &where);
-    /// Where one begins: at the first value that is missing, else at the first field.
-    void focusStart();
-    /// Ctrl+T: tests the connections of this page.
+    /// Focuses the field that edits `planKey`. Returns false if the page has no such field.
+    virtual bool focusField(const QString &planKey);
+    /// Focuses the first field whose required value is missing, or else the first field of the
+    /// page.
+    void focusInitialField();
+    /// Starts the connection tests of this page. The shortcut is Ctrl+T.
     virtual void testConnections();
-    /// Shows where connections that are not proved can be tested.
-    virtual void focusConnections();
-    /// F8 on a page that has changes to go through instead of issues; false: it has not.
-    virtual bool stepThrough(bool /*forward*/) { return false; }
-    /// Whether the page is left by no way at the moment (a write runs).
-    virtual bool holdsWindow() const { return false; }
+    /// Scrolls to the button that starts the connection tests and focuses it, if the page has one.
+    virtual void focusConnectionTest();
+    /// Handles F8 and Shift+F8 on a page that has its own items to visit, such as file changes.
+    /// Returns false to let the wizard go to the next or previous issue instead.
+    virtual bool goToNextItem(bool /*forward*/) { return false; }
+    /// Returns whether the user must not leave the page right now, for example during a deployment.
+    virtual bool blocksNavigation() const { return false; }
 
-    /// F1: what a person needs to know to fill the page in; the subtitle unless overridden.
+    /// Returns the help text that F1 shows for the page. The default is the subtitle.
     virtual QString helpText() const { return m_subtitle; }
-    /// The widgets inside the page that Tab visits, in order.
+    /// Returns the page's widgets in tab order, including hidden widgets.
     QList<QWidget *> tabStops() const;
 
-    /// Given by the wizard when it adds the page.
+    /// Sets the dialogs that the page uses. The wizard calls this function when it adds the page.
     void setDialogs(Dialogs &dialogs) { m_dialogs = &dialogs; }
     Dialogs &dialogs() const;
-    /// Shows the plan; the wizard calls it when the plan changes while the page is on screen.
+    /// Loads the current plan into the widgets and emits reloaded(). This happens automatically
+    /// when the plan or its issues change while the page is visible.
     void reload();
 
 signals:
-    /// What status() or reasonNotReady() says has changed without the plan changing.
+    /// Emitted when status() or reasonNotReady() changes although the plan has not changed.
     void statusChanged();
     void reloaded();
-    /// The user wants to see the field of that key, which may be on another page.
-    void goToRequested(const QString &where);
-    /// The user wants another step ("changes").
+    /// Asks the wizard to focus the field for `planKey`, which may be on another page.
+    void goToFieldRequested(const QString &planKey);
+    /// Asks the wizard to switch to the step `stepId`, such as "changes".
     void stepRequested(const QString &stepId);
-    /// The user wants to open that plan file, or to choose one if it is empty.
+    /// Asks the wizard to open the plan file at `path`. If `path` is empty, the user chooses a
+    /// file.
     void openPlanRequested(const QString &path);
-    /// The page made another plan, which has no file yet. `begun` is called once it is the
-    /// session's: the user may keep the present one.
-    void beginPlanRequested(const das::ClusterPlan &plan, const std::function<void()> &begun);
+    /// Asks the wizard to replace the current plan with the unsaved `plan`. `onStarted` is called
+    /// after the replacement; it is not called if the user decides to keep the current plan.
+    void newPlanRequested(const das::ClusterPlan &plan, const std::function<void()> &onStarted);
 
 protected:
     PlanSession &session() const { return m_session; }
     const ClusterPlan &plan() const { return m_session.plan(); }
-    /// Plan -> widgets. Widgets that already show their value are left alone: the user may be
-    /// typing in one.
+    /// Updates the widgets from `plan`. Implementations must not reset a widget that already shows
+    /// the right value, because the user may be typing in it.
     virtual void load(const ClusterPlan &plan) = 0;
 
-    /// Below the header; the page's margins are set.
+    /// Returns the layout for the page's content, below the title and subtitle.
     QVBoxLayout *body() const { return m_body; }
-    /// Buttons for the whole page, at the right of the title.
+    /// Returns the layout beside the title, for buttons that apply to the whole page.
     QHBoxLayout *headerButtons() const { return m_headerButtons; }
-    /// A form that takes the rest of the page, or of `layout`. focusWhere() then knows its fields.
+    /// Adds a form that fills the remaining space of `layout`, or of body() if `layout` is nullptr.
+    /// The default focusField() searches this form.
     Form *addForm(QVBoxLayout *layout = nullptr);
-    /// The panel that tests the connections of this page, at the end of its form or of body().
+    /// Adds the connection test panel to the end of the form, or of body() if the page has no form.
     ConnectionPanel *addConnectionPanel(const ConnectionPanelSetup &setup);
-    /// The issues of these keys, for the place below their table; they lead to focusWhere().
-    IssueStrip *newIssueStrip(const QStringList &prefixes, const QString &objectName);
+    /// Creates a strip that lists the issues under `keyPrefixes`. Activating an issue calls
+    /// focusField(). The caller adds the strip to a layout, usually below a table.
+    IssueStrip *newIssueStrip(const QStringList &keyPrefixes, const QString &objectName);
 
     void changeEvent(QEvent *event) override;
 
 private:
     void buildHeader();
-    void applyGrid();
+    void updateMetrics();
 
     PlanSession &m_session;
     QString m_heading;
     QString m_subtitle;
-    QStringList m_prefixes;
+    QStringList m_keyPrefixes;
     Dialogs *m_dialogs = nullptr;
-    QWidget *m_title = nullptr;
+    QWidget *m_titleLabel = nullptr;
     QHBoxLayout *m_headerButtons = nullptr;
-    QVBoxLayout *m_headerTexts = nullptr;
+    QVBoxLayout *m_headerTextLayout = nullptr;
     QVBoxLayout *m_body = nullptr;
     Form *m_form = nullptr;
-    ConnectionPanel *m_connection = nullptr;
+    ConnectionPanel *m_connectionPanel = nullptr;
 };
 
 } // namespace das

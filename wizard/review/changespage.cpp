@@ -112,7 +112,7 @@ StepStatus ChangesPage::status() const
     return {.summary = tr("%1 files on %2 nodes").arg(preview.files()).arg(preview.nodes.size())};
 }
 
-bool ChangesPage::stepThrough(bool forward)
+bool ChangesPage::goToNextItem(bool forward)
 {
     if (m_changes.state() != PlannedChanges::State::Ready)
         return false;
@@ -221,8 +221,8 @@ QWidget *ChangesPage::diffSide()
     QToolButton *down = newToolButton(u"down"_s, tr("Next change (F8)"), u"nextChangeButton"_s);
     QToolButton *copy =
         newToolButton(u"copy"_s, tr("Copy the changes in this file"), u"copyDiffButton"_s);
-    connect(up, &QToolButton::clicked, this, [this] { stepThrough(false); });
-    connect(down, &QToolButton::clicked, this, [this] { stepThrough(true); });
+    connect(up, &QToolButton::clicked, this, [this] { goToNextItem(false); });
+    connect(down, &QToolButton::clicked, this, [this] { goToNextItem(true); });
     connect(copy, &QToolButton::clicked, this, &ChangesPage::copyDiff);
     head->addWidget(m_file);
     head->addWidget(m_on);

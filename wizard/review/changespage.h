@@ -29,7 +29,7 @@ public:
     ~ChangesPage() override;
 
     StepStatus status() const override;
-    bool stepThrough(bool forward) override;
+    bool goToNextItem(bool forward) override;
     QString helpText() const override;
 
 protected:

@@ -71,7 +71,7 @@ QString StartPage::reasonNotReady() const
     return m_pack == nullptr ? QString() : m_pack->reasonNotReady();
 }
 
-bool StartPage::focusWhere(const QString &where)
+bool StartPage::focusField(const QString &where)
 {
     if (m_pack == nullptr || where != "source"_L1)
         return false;
@@ -186,7 +186,7 @@ void StartPage::addRest()
         return;
     reload();
     m_pack->show();
-    focusStart();
+    focusInitialField();
 }
 
 void StartPage::addCards()
@@ -278,7 +278,7 @@ void StartPage::readCluster(const QStringList &homes)
 
 void StartPage::begin(const ImportedCluster &cluster)
 {
-    emit beginPlanRequested(cluster.plan, [this, cluster] {
+    emit newPlanRequested(cluster.plan, [this, cluster] {
         m_cluster = cluster;
         showReading();
         showIssues();
@@ -300,7 +300,7 @@ void StartPage::showIssues()
 {
     if (m_issues == nullptr) {
         m_issues = new ImportIssues(window());
-        connect(m_issues, &ImportIssues::activated, this, &StartPage::goToRequested);
+        connect(m_issues, &ImportIssues::activated, this, &StartPage::goToFieldRequested);
         connect(m_issues, &ImportIssues::fixRequested, this, &StartPage::fix);
         connect(m_issues, &ImportIssues::topologyRequested, this,
                 [this] { emit stepRequested(u"topology"_s); });

@@ -114,7 +114,7 @@ QString VerifyPage::helpText() const
               "copies them again.");
 }
 
-bool VerifyPage::stepThrough(bool forward)
+bool VerifyPage::goToNextItem(bool forward)
 {
     if (!m_causes->focusNext(forward))
         m_summary->lookAgainButton()->setFocus(Qt::ShortcutFocusReason);
@@ -135,7 +135,7 @@ void VerifyPage::showEvent(QShowEvent *event)
         return;
     m_logs->follow();
     QMetaObject::invokeMethod(
-        this, [this] { stepThrough(true); }, Qt::QueuedConnection);
+        this, [this] { goToNextItem(true); }, Qt::QueuedConnection);
 }
 
 void VerifyPage::hideEvent(QHideEvent *event)

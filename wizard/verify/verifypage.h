@@ -27,7 +27,7 @@ public:
 
     StepStatus status() const override;
     QString helpText() const override;
-    bool stepThrough(bool forward) override;
+    bool goToNextItem(bool forward) override;
 
     ClusterLogs &logs() const { return *m_logs; }
 

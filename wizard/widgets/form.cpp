@@ -93,7 +93,7 @@ void Form::load(const ClusterPlan &plan)
     showIssues();
 }
 
-bool Form::focusWhere(const QString &where)
+bool Form::focusField(const QString &where)
 {
     for (QString key = whereOf(where); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
         for (const FormRow *row : std::as_const(m_rows)) {

@@ -35,7 +35,7 @@ public:
     /// Plan -> fields, and the issues at once.
     void load(const ClusterPlan &plan);
     /// Focus on the field of that key, or of the closest key above it.
-    bool focusWhere(const QString &where);
+    bool focusField(const QString &where);
     /// Whose values the fields of "connections/*" show, by its name; it is in the plan from then
     /// on.
     void setConnection(const QString &name) { m_connection = name; }

@@ -39,7 +39,7 @@ void AllIssues::toggle(QWidget *anchor)
         return closeAndReturnFocus();
     QList<IssueRow> rows;
     for (const PlanPage *page : m_pages.all()) {
-        const QList<Issue> issues = page->ownIssues();
+        const QList<Issue> issues = page->pageIssues();
         if (!issues.isEmpty())
             rows.append({.title = page->heading()});
         for (const Issue &issue : issues)
@@ -54,10 +54,10 @@ void AllIssues::toggle(QWidget *anchor)
 
 void AllIssues::chooseNext(const PlanPage &current, bool forward)
 {
-    QList<Issue> issues = current.ownIssues();
+    QList<Issue> issues = current.pageIssues();
     if (issues.isEmpty()) {
         for (const PlanPage *page : m_pages.all())
-            issues.append(page->ownIssues());
+            issues.append(page->pageIssues());
     }
     const qsizetype count = issues.size();
     if (count == 0)

@@ -90,7 +90,7 @@ bool SetupWizard::isReachable(const QString &stepId) const
 
 bool SetupWizard::isHeld() const
 {
-    return currentId() >= 0 && currentPlanPage()->holdsWindow();
+    return currentId() >= 0 && currentPlanPage()->blocksNavigation();
 }
 
 bool SetupWizard::goToStep(const QString &stepId)
@@ -110,7 +110,7 @@ void SetupWizard::goToField(const QString &where)
 {
     const int id = m_pages->idOfField(where);
     if (id >= 0 && goToStep(stepIds()[id]))
-        m_pages->at(id)->focusWhere(where);
+        m_pages->at(id)->focusField(where);
 }
 
 void SetupWizard::showOpenedPlan()
@@ -226,10 +226,10 @@ void SetupWizard::connectPage(PlanPage &page)
     page.setDialogs(*m_dialogs);
     connect(&page, &PlanPage::statusChanged, this, &SetupWizard::refresh);
     connect(&page, &PlanPage::reloaded, this, &SetupWizard::refreshFooter);
-    connect(&page, &PlanPage::goToRequested, this, &SetupWizard::goToField);
+    connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
     connect(&page, &PlanPage::openPlanRequested, m_files, &PlanFiles::open);
-    connect(&page, &PlanPage::beginPlanRequested, m_files, &PlanFiles::begin);
+    connect(&page, &PlanPage::newPlanRequested, m_files, &PlanFiles::begin);
 }
 
 void SetupWizard::addSidePanel()
@@ -263,7 +263,7 @@ void SetupWizard::pageEntered(int id)
     refresh();
     setTabOrders();
     trimWizardFrame(*this);
-    currentPlanPage()->focusStart();
+    currentPlanPage()->focusInitialField();
 }
 
 void SetupWizard::refresh()
@@ -340,13 +340,13 @@ bool SetupWizard::validateCurrentPage()
 void SetupWizard::focusCulprit()
 {
     PlanPage *page = currentPlanPage();
-    if (!page->ownMissing().isEmpty())
+    if (!page->missingValueIssues().isEmpty())
         m_session.showMissing();
-    const QList<Issue> issues = page->ownIssues(); // errors first
+    const QList<Issue> issues = page->pageIssues(); // errors first
     if (!issues.isEmpty())
-        page->focusWhere(issues.first().where);
+        page->focusField(issues.first().where);
     else if (page->reasonNotReady().isEmpty())
-        page->focusConnections();
+        page->focusConnectionTest();
 }
 
 AllIssues &SetupWizard::allIssues()
@@ -361,7 +361,7 @@ AllIssues &SetupWizard::allIssues()
 
 void SetupWizard::goToNextIssue(bool forward)
 {
-    if (!currentPlanPage()->stepThrough(forward))
+    if (!currentPlanPage()->goToNextItem(forward))
         allIssues().chooseNext(*currentPlanPage(), forward);
 }
 

@@ -58,16 +58,17 @@ void WizardFooter::setLeadsToReview(bool on)
 
 void WizardFooter::showPage(const PlanPage &page, bool hasBefore, bool hasAfter)
 {
-    m_back->setEnabled(hasBefore && !page.holdsWindow());
+    m_back->setEnabled(hasBefore && !page.blocksNavigation());
     for (const QWizard::WizardButton which : {QWizard::NextButton, QWizard::FinishButton})
         m_wizard.button(which)->setEnabled(page.isComplete());
-    const QList<Issue> issues = page.ownIssues();
+    const QList<Issue> issues = page.pageIssues();
     const auto errors = static_cast<int>(countIssues(issues).errors);
     if (const QString notReady = page.reasonNotReady(); !notReady.isEmpty()) {
         showReason(notReady, u"hint"_s);
     } else if (errors > 0) {
         showReason(tr("Fix %n errors to continue", nullptr, errors), u"error"_s);
-    } else if (const QList<Issue> missing = page.ownMissing(); countIssues(missing).errors > 0) {
+    } else if (const QList<Issue> missing = page.missingValueIssues();
+               countIssues(missing).errors > 0) {
         const Issue &first = missing.first();
         showReason(first.fix.apply ? first.message : first.fix.label, u"hint"_s);
     } else if (const StepStatus shown = shownStatus(page.status(), true, issues);

@@ -56,8 +56,8 @@ QList<Step> WizardPages::steps()
                   .isCurrent = id == m_wizard.currentId()};
         if (const PlanPage *page = m_pages[id]) {
             const StepStatus status = page->status();
-            step.status = shownStatus(status, m_session.isVisited(entry.id), page->ownIssues());
-            const QList<Issue> missing = page->ownMissing();
+            step.status = shownStatus(status, m_session.isVisited(entry.id), page->pageIssues());
+            const QList<Issue> missing = page->missingValueIssues();
             if (step.status.state == StepState::Complete && countIssues(missing).errors > 0)
                 step.status = {.summary = missing.first().message, .state = StepState::NotVisited};
             step.isReachable = isReachable(id);
@@ -71,14 +71,14 @@ int WizardPages::idOfField(const QString &where)
 {
     const QList<PlanPage *> pages = all();
     const auto page = std::ranges::find_if(
-        pages, [&where](const PlanPage *one) { return isUnder(where, one->prefixes()); });
+        pages, [&where](const PlanPage *one) { return isUnder(where, one->keyPrefixes()); });
     return page == pages.end() ? -1 : static_cast<int>(std::distance(pages.begin(), page));
 }
 
 bool WizardPages::isReachable(int id) const
 {
     const int current = m_wizard.currentId();
-    return current < 0 || current == id || !m_pages[current]->holdsWindow();
+    return current < 0 || current == id || !m_pages[current]->blocksNavigation();
 }
 
 int WizardPages::neighbourOf(int id, bool forward)
@@ -98,7 +98,7 @@ int WizardPages::reviewAfter(int id) const
         if (m_entries[id].section == StepSection::Review)
             return id;
         const IssueCounts counts =
-            countIssues(m_pages[id]->ownIssues() + m_pages[id]->ownMissing());
+            countIssues(m_pages[id]->pageIssues() + m_pages[id]->missingValueIssues());
         if (counts.errors + counts.warnings > 0 ||
             !missingSecrets(m_session.plan(), m_session.secrets()).isEmpty())
             break;
