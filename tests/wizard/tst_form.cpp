@@ -24,8 +24,8 @@ struct DomainForm {
     DomainForm() : form(session)
     {
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        edit = form.addRow()->addLine({u"cluster/domain"_s, u"clusterDomainEdit"_s});
-        other = form.addRow()->addLine({u"connections/*/host"_s, u"hostEdit"_s});
+        edit = form.addRow()->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
+        other = form.addRow()->addLineEdit({u"connections/*/host"_s, u"hostEdit"_s});
         form.resize(800, 300);
         form.load(session.plan());
         form.show();
@@ -158,11 +158,11 @@ private slots:
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         Form form(session);
         FormRow *row = form.addRow();
-        QSpinBox *number = row->addNumber(u"connections/*/port"_s, u"portEdit"_s);
-        QCheckBox *check = row->addCheck(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
-        QComboBox *choice = row->addChoice(
-            {.where = u"eventStore/kind"_s,
-             .name = u"storeChoice"_s,
+        QSpinBox *number = row->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
+        QCheckBox *check = row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
+        QComboBox *choice = row->addComboBox(
+            {.fieldKey = u"eventStore/kind"_s,
+             .objectName = u"storeChoice"_s,
              .choices =
                  [](const ClusterPlan &) {
                      return QStringList{u"HBase"_s, u"MySQL"_s};
@@ -193,7 +193,7 @@ private slots:
         plan.connection().port = 70000;
         session.start(plan);
         Form form(session);
-        const QSpinBox *number = form.addRow()->addNumber(u"connections/*/port"_s, u"portEdit"_s);
+        const QSpinBox *number = form.addRow()->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
         form.load(session.plan());
         QCOMPARE(number->value(), 70000);
         QVERIFY(!session.isModified());

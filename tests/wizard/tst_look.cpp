@@ -154,9 +154,9 @@ private slots:
 
     void shortcut_is_no_part_of_a_name()
     {
-        QCOMPARE(withoutShortcut(u"Save &as..."_s), u"Save as..."_s);
-        QCOMPARE(withoutShortcut(u"保存(&S)..."_s), u"保存..."_s);
-        QCOMPARE(withoutShortcut(u"Driver (JDBC)"_s), u"Driver (JDBC)"_s);
+        QCOMPARE(withoutMnemonic(u"Save &as..."_s), u"Save as..."_s);
+        QCOMPARE(withoutMnemonic(u"保存(&S)..."_s), u"保存..."_s);
+        QCOMPARE(withoutMnemonic(u"Driver (JDBC)"_s), u"Driver (JDBC)"_s);
     }
 
     void grid_grows_with_the_font()

@@ -145,7 +145,7 @@ private slots:
         const IssueRow first = list->rows().first();
         QVERIFY2(first.title.startsWith(u"analyzer2: the cluster domain"_s),
                  qPrintable(first.title));
-        QVERIFY2(first.place.startsWith(home + kAxis2 + u':'), qPrintable(first.place));
+        QVERIFY2(first.location.startsWith(home + kAxis2 + u':'), qPrintable(first.location));
         list->setFocus();
         QTest::keyClick(list, Qt::Key_C, Qt::ControlModifier);
         const QString line = QApplication::clipboard()->text();
@@ -232,7 +232,7 @@ private slots:
         QVERIFY_OK(writeFile(file, before, kPublicFile));
         auto *list = driver.find<IssuesView>(u"readingList"_s);
         const qsizetype count = list->rows().size();
-        const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::where);
+        const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::planKey);
         QVERIFY(row != list->rows().end());
         list->setCurrentIndex(list->model()->index(int(row - list->rows().begin()), 0));
         driver.shot(u"start-reading-fix"_s);

@@ -41,7 +41,7 @@ public:
         : PlanPage(session, title, u"Why it exists."_s, {prefix}),
           m_form(addForm())
     {
-        m_form->addRow()->addLine({u"cluster/domain"_s, title + u"Edit"_s});
+        m_form->addRow()->addLineEdit({u"cluster/domain"_s, title + u"Edit"_s});
         auto *list = new QListWidget;
         list->setObjectName(title + u"List"_s);
         list->addItems({u"one"_s, u"two"_s});

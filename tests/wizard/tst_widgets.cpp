@@ -143,7 +143,7 @@ private slots:
         StripWindow under(0);
         under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
         QVERIFY(under.strip->isVisible());
-        under.strip->setPrefixes({u"nothing"_s});
+        under.strip->setKeyPrefixes({u"nothing"_s});
         QVERIFY(under.strip->isHidden());
     }
 
@@ -170,7 +170,7 @@ private slots:
         QCoreApplication::processEvents();
         QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
         const int height = under.strip->height();
-        under.strip->setPrefixes({under.session.issuesUnder({u"nodes"_s}).first().where});
+        under.strip->setKeyPrefixes({under.session.issuesUnder({u"nodes"_s}).first().where});
         QCoreApplication::processEvents();
         QCOMPARE(under.strip->height(), under.strip->heightForWidth(under.strip->width()));
         QVERIFY(under.strip->height() < height);
@@ -305,8 +305,8 @@ private slots:
         StateIcon icon(u"running"_s);
         icon.show();
         QVERIFY(QTest::qWaitForWindowExposed(&icon));
-        const int before = turningAngle(&icon);
-        QTRY_VERIFY(turningAngle(&icon) != before);
+        const int before = spinnerAngle(&icon);
+        QTRY_VERIFY(spinnerAngle(&icon) != before);
     }
 };
 

@@ -254,7 +254,7 @@ void TestWindowLeaks::checkWindows() const
                      qPrintable(widget->objectName() + u": "_s +
                                 QString::fromLatin1(widget->metaObject()->className())));
         for (const auto *field : window->findChildren<PasswordField *>())
-            QVERIFY2(!field->isShown(), qPrintable(field->objectName()));
+            QVERIFY2(!field->isRevealed(), qPrintable(field->objectName()));
     }
     const QUndoStack &steps = m_person->driver().session().undoStack();
     for (int i = 0; i < steps.count(); ++i)
@@ -265,7 +265,7 @@ void TestWindowLeaks::aPasswordThatIsShownIsHiddenWithItsPage()
 {
     goTo(u"databases"_s);
     auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
-    field->setShown(true);
+    field->setRevealed(true);
     goTo(u"changes"_s);
     auto *show = m_person->driver().find<QAbstractButton>(u"showPasswordsCheck"_s);
     show->click();
@@ -281,7 +281,7 @@ void TestWindowLeaks::aPasswordThatIsShownIsHiddenWithItsPage()
     }
     QVERIFY(isSeen);
     goTo(u"databases"_s);
-    QVERIFY(!field->isShown());
+    QVERIFY(!field->isRevealed());
     goTo(u"changes"_s);
     QVERIFY(!show->isChecked());
     checkWindows();
@@ -291,11 +291,11 @@ void TestWindowLeaks::aPasswordThatIsShownStaysSoWhileItIsTyped()
 {
     goTo(u"databases"_s);
     auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
-    field->setShown(true);
+    field->setRevealed(true);
     QTest::keyClick(field, Qt::Key_1);
-    QVERIFY(field->isShown());
+    QVERIFY(field->isRevealed());
     QTest::keyClick(field, Qt::Key_Backspace);
-    field->setShown(false);
+    field->setRevealed(false);
 }
 
 void TestWindowLeaks::aHiddenPasswordCannotBeCopied()

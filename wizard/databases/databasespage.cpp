@@ -72,7 +72,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     addHeaderButtons();
     body()->addWidget(m_tabs);
     m_form = addForm();
-    m_form->leaveOut(&ServerRows::isShown);
+    m_form->setIssueExclusion(&ServerRows::isShown);
     m_rows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addTable();
@@ -187,7 +187,7 @@ void DatabasesPage::addTable()
     m_table = new PlanTable(u"databasesTable"_s);
     m_table->setAccessibleName(tr("Databases"));
     m_table->setModel(m_model);
-    m_table->setHeightByRows(1, 12);
+    m_table->setVisibleRowRange(1, 12);
     m_form->addWidget(m_table);
     m_localHint = new SecondaryLabel;
     m_localHint->setObjectName(u"localDatabasesLabel"_s);
@@ -212,7 +212,7 @@ void DatabasesPage::addSql()
     m_sqlPopover->setObjectName(u"sqlPopover"_s);
     m_sql = new SqlView(session());
     m_sql->setMinimumHeight(Grid(this).g(kSqlHeight));
-    m_sqlPopover->addColumn(tr("SQL that creates the databases"))->addWidget(m_sql);
+    m_sqlPopover->createTitledLayout(tr("SQL that creates the databases"))->addWidget(m_sql);
 }
 
 QString DatabasesPage::chosen() const
@@ -257,7 +257,7 @@ void DatabasesPage::loadTable(const ClusterPlan &plan)
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
                               DatabaseModel::AccountColumn, DatabaseModel::PasswordColumn})
         m_table->setColumnHidden(column, !m_model->isNeeded(column));
-    m_table->shareWidth();
+    m_table->fitColumnsToWidth();
     m_table->updateGeometry();
     m_tableHint->setText(plan.connections.size() > 1 ? tr("Choose a connection for each database")
                          : areAccounts ? tr("In Oracle, each database is a user (schema)")

@@ -69,8 +69,8 @@ void ServerRows::choose(const QString &name)
     const QString password =
         passwordName(m_session.plan(), connectionNamed(m_session.plan(), name));
     for (PasswordField *field : std::as_const(m_passwords))
-        field->setPassword(password);
-    m_remember->setPassword(password);
+        field->setPasswordName(password);
+    m_remember->setPasswordName(password);
 }
 
 bool ServerRows::isShown(const Issue &issue)
@@ -105,22 +105,23 @@ void ServerRows::load(const ClusterPlan &plan)
 void ServerRows::addServerRow()
 {
     FormRow *row = m_form.addRow();
-    row->addChoice({.where = connectionKey("type"_L1),
-                    .name = u"databaseTypeBox"_s,
-                    .width = kKindWidth,
-                    .choices = [](const ClusterPlan &) { return typeTitles(); },
-                    .read =
-                        [this](const ClusterPlan &plan) {
-                            return int(connectionNamed(plan, m_name).type - databaseTypes().data());
-                        },
-                    .write =
-                        [this](ClusterPlan &plan, int index) {
-                            changeServer(plan, m_name, databaseTypes()[std::size_t(index)]);
-                        }});
-    m_driver = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
+    row->addComboBox({.fieldKey = connectionKey("type"_L1),
+                      .objectName = u"databaseTypeBox"_s,
+                      .width = kKindWidth,
+                      .choices = [](const ClusterPlan &) { return typeTitles(); },
+                      .read =
+                          [this](const ClusterPlan &plan) {
+                              return int(connectionNamed(plan, m_name).type -
+                                         databaseTypes().data());
+                          },
+                      .write =
+                          [this](ClusterPlan &plan, int index) {
+                              changeServer(plan, m_name, databaseTypes()[std::size_t(index)]);
+                          }});
+    m_driver = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_driver->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driver, connectionKey("driverJar"_L1));
-    row->addKey(connectionKey("driverClass"_L1), m_driver);
+    row->addIssueKey(connectionKey("driverClass"_L1), m_driver);
     QPushButton *choose = row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     choose->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
     m_driver->setFocusProxy(choose);
@@ -130,11 +131,11 @@ void ServerRows::addServerRow()
 void ServerRows::addHostRow()
 {
     m_hostRow = m_form.addRow();
-    m_hostRow->addLine({connectionKey("host"_L1), u"mysqlHostEdit"_s});
-    m_hostRow->addNumber(connectionKey("port"_L1), u"mysqlPortEdit"_s);
-    m_hostRow->addLine(
-        {.where = connectionKey("service"_L1),
-         .name = u"databaseServiceEdit"_s,
+    m_hostRow->addLineEdit({connectionKey("host"_L1), u"mysqlHostEdit"_s});
+    m_hostRow->addSpinBox(connectionKey("port"_L1), u"mysqlPortEdit"_s);
+    m_hostRow->addLineEdit(
+        {.fieldKey = connectionKey("service"_L1),
+         .objectName = u"databaseServiceEdit"_s,
          .width = kServiceWidth,
          .read =
              [this](const ClusterPlan &plan) {
@@ -146,22 +147,23 @@ void ServerRows::addHostRow()
                  connectionNamed(plan, m_name).sid.clear();
                  connectionNamed(plan, m_name).service = text;
              },
-         .finish =
+         .onEditingFinished =
              [this](ClusterPlan &plan) {
                  DatabaseConnection &connection = connectionNamed(plan, m_name);
                  if (connection.service.startsWith(u':'))
                      connection.sid = std::exchange(connection.service, {}).sliced(1);
              }});
-    m_hostRow->addLine({connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceWidth});
+    m_hostRow->addLineEdit(
+        {connectionKey("instance"_L1), u"databaseInstanceEdit"_s, kServiceWidth});
 }
 
 void ServerRows::addUrlRow()
 {
     m_urlRow = m_form.addRow();
-    QLineEdit *url = m_urlRow->addLine(
-        {.where = connectionKey("url"_L1),
-         .name = u"databaseUrlEdit"_s,
-         .width = kToEdge,
+    QLineEdit *url = m_urlRow->addLineEdit(
+        {.fieldKey = connectionKey("url"_L1),
+         .objectName = u"databaseUrlEdit"_s,
+         .width = kFullWidth,
          .placeholder = u"jdbc:mysql://db1,db2/{database}?useSSL=false"_s,
          .read =
              [this](const ClusterPlan &plan) {
@@ -172,8 +174,9 @@ void ServerRows::addUrlRow()
              },
          .write = [this](ClusterPlan &plan,
                          const QString &text) { setUrl(connectionNamed(plan, m_name), text); },
-         .finish = [this](ClusterPlan &plan) { tidyUrl(connectionNamed(plan, m_name)); }});
-    m_urlRow->addKey(connectionKey("urlOptions"_L1), url);
+         .onEditingFinished =
+             [this](ClusterPlan &plan) { tidyUrl(connectionNamed(plan, m_name)); }});
+    m_urlRow->addIssueKey(connectionKey("urlOptions"_L1), url);
     QPushButton *leave = m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
     connect(leave, &QPushButton::clicked, this, &ServerRows::leaveUrl);
 }
@@ -181,16 +184,16 @@ void ServerRows::addUrlRow()
 void ServerRows::addAccountRows()
 {
     m_accountRow = m_form.addRow();
-    m_accountRow->addLine({connectionKey("user"_L1), u"mysqlUserEdit"_s});
+    m_accountRow->addLineEdit({connectionKey("user"_L1), u"mysqlUserEdit"_s});
     m_passwords = {new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
                    new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
     m_accountRow->addField(DatabasesPage::tr("Pass&word"), m_passwords[0],
                            connectionKey("password"_L1), kUserWidth);
-    alignLabels(m_form, {m_hostRow->fieldOf(connectionKey("port"_L1)), m_passwords[0]});
+    alignLabels(m_form, {m_hostRow->fieldForKey(connectionKey("port"_L1)), m_passwords[0]});
     m_passwordRow = m_form.addRow();
     m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwords[1],
                             connectionKey("password"_L1), kNameWidth);
-    m_passwordRow->addText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
+    m_passwordRow->addSecondaryText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
 
 void ServerRows::addRememberRow()
@@ -199,7 +202,7 @@ void ServerRows::addRememberRow()
     m_remember = new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
     m_remember->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     row->addField({}, m_remember, connectionKey("remember"_L1));
-    QLabel *text = row->addText(u"passwordKeptLabel"_s);
+    QLabel *text = row->addSecondaryText(u"passwordKeptLabel"_s);
     const auto explain = [this, text] { text->setText(m_remember->explanation()); };
     connect(m_remember, &RememberCheck::changed, text, explain);
     explain();
@@ -208,7 +211,7 @@ void ServerRows::addRememberRow()
 void ServerRows::addMadeUrlRow()
 {
     m_madeUrlRow = m_form.addRow();
-    m_madeUrl = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
+    m_madeUrl = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_madeUrl->setObjectName(u"databaseUrlLabel"_s);
     m_madeUrlRow->addField(tr("URL"), m_madeUrl, connectionKey("urlOptions"_L1));
     QPushButton *edit = m_madeUrlRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);

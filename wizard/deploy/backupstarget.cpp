@@ -82,8 +82,8 @@ BackupsTarget::BackupsTarget(PlanPage &page, PlanSession &session)
     : DeployTarget(page, session, {u"backups"_s, tr("Backups")}),
       m_model(new BackupsModel(this)),
       m_fields(new QWidget),
-      m_table(newList(m_model, u"backupHomesTable"_s, tr("Nodes to restore"), {20, 0, 9, 36},
-                      BackupsModel::FilesColumn)),
+      m_table(newReadOnlyTable(m_model, u"backupHomesTable"_s, tr("Nodes to restore"),
+                               {20, 0, 9, 36}, BackupsModel::FilesColumn)),
       m_summary(new SecondaryLabel),
       m_showChanges(newButton(tr("Show &changes"), u"showBackupChangesButton"_s)),
       m_restore(newButton({}, u"restoreButton"_s))

@@ -73,7 +73,7 @@ QWidget *DeployPanel::messagePart()
     auto *part = new QWidget;
     auto *row = newLayout<QHBoxLayout>(part);
     m_icon = new StateIcon;
-    m_icon->setBesideText(false);
+    m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(grid.g(1.2));
     row->addWidget(m_icon, 0, Qt::AlignTop);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);

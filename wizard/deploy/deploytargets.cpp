@@ -35,7 +35,7 @@ DeployTargets::DeployTargets(const QList<DeployTarget *> &ways, DeployTarget *pl
     connect(m_asPlaybooks, &QCheckBox::clicked, this,
             [this](bool on) { choose(m_ways[on ? m_cards.size() : m_cards.size() - 1]); });
     auto *layout = newLayout<QVBoxLayout>(this);
-    layout->addLayout(ChoiceCard::rowOf(m_cards));
+    layout->addLayout(ChoiceCard::createRow(m_cards));
     layout->addWidget(m_asPlaybooks, 0, Qt::AlignLeft); // elsewhere in the row is no click
 }
 

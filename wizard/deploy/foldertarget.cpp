@@ -68,8 +68,8 @@ FolderTarget::FolderTarget(PlanPage &page, PlanSession &session, const DeployCho
           names.column, {.title = tr("Size"), .text = &DeployRow::last, .isNumber = true}, this)),
       m_fields(new QWidget),
       m_grid(newFieldGrid(m_fields)),
-      m_table(newList(m_model, names.table, names.tableName, {30, 30, 12, 14},
-                      DeployModel::StateColumn))
+      m_table(newReadOnlyTable(m_model, names.table, names.tableName, {30, 30, 12, 14},
+                               DeployModel::StateColumn))
 {
     addFolderField();
     connect(&m_changes, &PlannedChanges::changed, this, [this] {

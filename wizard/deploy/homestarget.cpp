@@ -67,8 +67,8 @@ HomesTarget::HomesTarget(PlanPage &page, PlanSession &session)
                                .text = &DeployRow::last,
                                .toolTip = &DeployRow::last},
                               this)),
-      m_table(newList(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40},
-                      DeployModel::StateColumn))
+      m_table(newReadOnlyTable(m_model, u"homesTable"_s, tr("Nodes"), {20, 36, 10, 40},
+                               DeployModel::StateColumn))
 {
     connect(m_restore, &HomeRestore::finished, this, [this] {
         outdate();

@@ -35,8 +35,8 @@ RolloutTarget::RolloutTarget(PlanPage &page, PlanSession &session)
       m_model(new RolloutModel(this)),
       m_look(new NodeCheckRun(this)),
       m_fields(new RolloutFields(DeploymentState::of(session).access())),
-      m_table(newList(m_model, u"rolloutTable"_s, tr("Nodes"), {6, 14, 9, 9, 9, 9, 20},
-                      RolloutModel::TextColumn))
+      m_table(newReadOnlyTable(m_model, u"rolloutTable"_s, tr("Nodes"), {6, 14, 9, 9, 9, 9, 20},
+                               RolloutModel::TextColumn))
 {
     connect(m_table, &QAbstractItemView::activated, this,
             [this](const QModelIndex &index) { showLog(index.row()); });

@@ -98,21 +98,21 @@ void DeploymentSyncPage::addCards()
                             u"noSyncRadio"_s);
     connect(m_svn, &ChoiceCard::chosen, this, [this] { choose(SyncKind::Svn); });
     connect(m_none, &ChoiceCard::chosen, this, [this] { choose(SyncKind::None); });
-    m_form->addLayout(ChoiceCard::rowOf({m_svn, m_none}));
+    m_form->addLayout(ChoiceCard::createRow({m_svn, m_none}));
 }
 
 void DeploymentSyncPage::addRepositoryRows()
 {
     FormRow *row = m_form->addRow();
-    row->addLine({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kToEdge});
+    row->addLineEdit({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kFullWidth});
     m_svnParts.append(row);
 
     row = m_form->addRow();
-    row->addCheck(u"deploymentSync/appendTenantId"_s, u"appendTenantIdCheck"_s);
+    row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendTenantIdCheck"_s);
     m_svnParts.append(row);
 
     row = m_form->addRow();
-    row->addLine({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserWidth});
+    row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserWidth});
     row->addField(tr("Pass&word"),
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
                   u"svn/password"_s, kUserWidth);
@@ -125,12 +125,12 @@ void DeploymentSyncPage::addJarRow()
     FormRow *row = m_form->addRow();
     m_jars = new PathList(
         u"clientJar"_s, kJarRows,
-        {.name = tr("SVN client libraries"),
-         .add = tr("&Choose..."),
-         .addName = tr("Choose an SVN client library to add"),
+        {.accessibleName = tr("SVN client libraries"),
+         .addButtonText = tr("&Choose..."),
+         .addButtonAccessibleName = tr("Choose an SVN client library to add"),
          .help = tr("SVNKit and Trilead (jar files). Product packs do not include them.")});
     row->addField(
-        tr("SVN client &libraries"), m_jars, u"deploymentSync/clientJars"_s, kToEdge,
+        tr("SVN client &libraries"), m_jars, u"deploymentSync/clientJars"_s, kFullWidth,
         [this](const ClusterPlan &plan) { m_jars->setPaths(plan.deploymentSync.clientJars); });
     row->setExplanation(tr("Without them, nothing is synchronized."));
     connect(m_jars, &PathList::addRequested, this, &DeploymentSyncPage::addClientJar);
@@ -144,9 +144,9 @@ void DeploymentSyncPage::addJarRow()
 void DeploymentSyncPage::addCommitterRow()
 {
     FormRow *row = m_form->addRow();
-    row->addChoice(
-        {.where = kCommitter,
-         .name = u"committerBox"_s,
+    row->addComboBox(
+        {.fieldKey = kCommitter,
+         .objectName = u"committerBox"_s,
          .width = kUserWidth,
          .choices = committers,
          .read =

@@ -33,7 +33,7 @@ void popUpBelow(QMenu *menu, const QWidget *button)
 DiagramToolBar::DiagramToolBar(DiagramView &view)
     : ToolRow(nullptr),
       m_view(view),
-      m_progress(new ElidedLabel(1, ElidedLabel::Ink::Secondary))
+      m_progress(new ElidedLabel(1, ElidedLabel::TextColour::Secondary))
 {
     auto *row = newLayout<QHBoxLayout>(this, 1.0 / 6);
     addTestAll();
@@ -46,7 +46,7 @@ DiagramToolBar::DiagramToolBar(DiagramView &view)
     m_progress->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(m_progress, 1);
     addTabs();
-    setWithWords({m_export, m_testAll});
+    setCollapsibleButtons({m_export, m_testAll});
     connect(&view, &DiagramView::zoomChanged, this, &DiagramToolBar::showZoom);
     showZoom();
 }

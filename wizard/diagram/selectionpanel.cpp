@@ -26,10 +26,10 @@ QString wholeText(const Issue &issue)
 
 SelectionPanel::SelectionPanel(QWidget *parent)
     : Panel(parent),
-      m_name(new ElidedLabel(1, ElidedLabel::Ink::Text, QFont::DemiBold)),
+      m_name(new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold)),
       m_icon(new StateIcon),
       m_issue(new ElidedLabel(1)),
-      m_ports(new ElidedLabel(2, ElidedLabel::Ink::Secondary)),
+      m_ports(new ElidedLabel(2, ElidedLabel::TextColour::Secondary)),
       m_fix(newButton({}, u"topologyFixButton"_s)),
       m_goTo(newButton({}, u"topologyGoToButton"_s))
 {

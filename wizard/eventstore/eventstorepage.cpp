@@ -91,7 +91,7 @@ void EventStorePage::load(const ClusterPlan &plan)
         keys.append(u"eventStore"_s);
     else if (!hasHdfs)
         keys.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
-    m_issues->setPrefixes(keys);
+    m_issues->setKeyPrefixes(keys);
     m_form->load(plan);
 }
 
@@ -113,7 +113,7 @@ void EventStorePage::addCards()
         new ChoiceCard({}, tr("Uses the server from the Databases page."), u"databaseRadio"_s);
     connect(m_hbase, &ChoiceCard::chosen, this, [this] { choose(EventStoreKind::HBase); });
     connect(m_database, &ChoiceCard::chosen, this, [this] { choose(EventStoreKind::Database); });
-    m_form->addLayout(ChoiceCard::rowOf({m_hbase, m_database}));
+    m_form->addLayout(ChoiceCard::createRow({m_hbase, m_database}));
 }
 
 void EventStorePage::addQuorumRow()
@@ -125,8 +125,8 @@ void EventStorePage::addQuorumRow()
     setHelp(*quorum, tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
                         "hosts with commas."));
     // What is typed stays as it is while it means the same hosts.
-    m_quorumRow->addField(tr("&ZooKeeper quorum"), quorum, u"eventStore/zookeeperQuorum"_s, kToEdge,
-                          [quorum](const ClusterPlan &plan) {
+    m_quorumRow->addField(tr("&ZooKeeper quorum"), quorum, u"eventStore/zookeeperQuorum"_s,
+                          kFullWidth, [quorum](const ClusterPlan &plan) {
                               const QSignalBlocker blocker(quorum);
                               const QStringList &hosts = plan.eventStore.zookeeperQuorum;
                               if (namesFromText(quorum->text()) != hosts)
@@ -142,26 +142,26 @@ void EventStorePage::addQuorumRow()
         session().endMerge();
         quorum->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
     });
-    m_quorumRow->addNumber(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
+    m_quorumRow->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
 }
 
 void EventStorePage::addHBaseRows()
 {
     m_masterRow = m_form->addRow();
-    m_masterRow->addLine({.where = u"eventStore/hbaseMaster"_s,
-                          .name = u"hbaseMasterEdit"_s,
-                          .width = kHostWidth,
-                          .placeholder = u"hbase1.example.com:60000"_s});
+    m_masterRow->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
+                              .objectName = u"hbaseMasterEdit"_s,
+                              .width = kHostWidth,
+                              .placeholder = u"hbase1.example.com:60000"_s});
     m_hdfsRow = m_form->addRow();
-    m_hdfsRow->addLine({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostWidth});
-    m_hdfsRow->addLine({u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidth});
+    m_hdfsRow->addLineEdit({u"eventStore/hdfs"_s, u"hdfsEdit"_s, kHostWidth});
+    m_hdfsRow->addLineEdit({u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidth});
     m_hdfsRow->setExplanation(tr("The folder where the Hadoop hosts keep HDFS data."));
 }
 
 void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
-    m_databaseRow->addLine({eventDatabase().where(), u"eventStoreDatabaseEdit"_s, kHostWidth});
+    m_databaseRow->addLineEdit({eventDatabase().where(), u"eventStoreDatabaseEdit"_s, kHostWidth});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }

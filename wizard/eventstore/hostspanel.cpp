@@ -37,7 +37,7 @@ HostsPanel::HostsPanel(PlanSession &session)
     auto *layout = newLayout<QVBoxLayout>(this);
     layout->addWidget(makeHeading());
     m_table->setAccessibleName(tr("Host names"));
-    m_table->setLeastWidths({22, 19.5, 20});
+    m_table->setMinimumColumnWidths({22, 19.5, 20});
     m_table->setModel(m_model);
     layout->addWidget(m_table);
     layout->addWidget(makeButtons());
@@ -155,7 +155,7 @@ void HostsPanel::showRows()
     m_remove->setEnabled(m_table->selectionModel()->hasSelection());
     const bool isEmpty = m_model->rowCount() == 0;
     m_empty->setVisible(isEmpty);
-    m_table->setHeightByRows(isEmpty ? kEmptyRows : kFewestRows, kMaxHostRows);
+    m_table->setVisibleRowRange(isEmpty ? kEmptyRows : kFewestRows, kMaxHostRows);
 }
 
 } // namespace das

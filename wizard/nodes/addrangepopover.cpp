@@ -50,7 +50,7 @@ AddRangePopover::AddRangePopover(PlanSession &session, QWidget *host)
 {
     setObjectName(u"addRangePopover"_s);
     const Grid grid(this);
-    QVBoxLayout *layout = addColumn(tr("Add nodes by range"));
+    QVBoxLayout *layout = createTitledLayout(tr("Add nodes by range"));
     auto *form = new QGridLayout;
     form->setHorizontalSpacing(grid.g(2.0 / 3));
     form->setVerticalSpacing(grid.g(2.0 / 5));
@@ -89,7 +89,7 @@ QLineEdit *AddRangePopover::addField(QGridLayout *form, const QString &label, co
     auto *edit = new QLineEdit;
     edit->setObjectName(name);
     edit->setPlaceholderText(example);
-    edit->setAccessibleName(withoutShortcut(label));
+    edit->setAccessibleName(withoutMnemonic(label));
     auto *text = new QLabel(label);
     text->setBuddy(edit);
     const int row = form->rowCount();
@@ -122,11 +122,11 @@ void AddRangePopover::addRoles(QGridLayout *form)
 QWidget *AddRangePopover::buildPreview()
 {
     constexpr int kRemarkColumn = 4;
-    PlanTable *table =
-        newList(m_preview, u"rangePreviewTable"_s, tr("New nodes"), {14, 18}, kRemarkColumn);
+    PlanTable *table = newReadOnlyTable(m_preview, u"rangePreviewTable"_s, tr("New nodes"),
+                                        {14, 18}, kRemarkColumn);
     table->setSelectionMode(QAbstractItemView::NoSelection);
     table->setFocusPolicy(Qt::NoFocus);
-    table->setHeightByRows(kPreviewRows, kPreviewRows); // nothing jumps while one types
+    table->setVisibleRowRange(kPreviewRows, kPreviewRows); // nothing jumps while one types
     return table;
 }
 
@@ -135,7 +135,7 @@ QLayout *AddRangePopover::buildFooter()
     const Grid grid(this);
     auto *footer = newLayout<QHBoxLayout>();
     m_stateIcon = new StateIcon(u"error"_s);
-    m_stateIcon->setBesideText(false);
+    m_stateIcon->setAlignedToFirstLine(false);
     footer->addWidget(m_stateIcon);
     m_state = new SecondaryLabel;
     m_state->setObjectName(u"rangeStateLabel"_s);

@@ -62,7 +62,7 @@ QAction *NodeActions::createAction(const QString &text, const QString &iconName,
     action->setShortcut(shortcut);
     // The shortcuts apply only to the table, because the same keys edit text in a line edit.
     action->setShortcutContext(Qt::WidgetShortcut);
-    const QString plainText = withoutShortcut(text);
+    const QString plainText = withoutMnemonic(text);
     action->setToolTip(u"%1 (%2)"_s.arg(plainText, shortcut.toString(QKeySequence::NativeText)));
     m_table.addAction(action);
     connect(action, &QAction::triggered, this, handler);

@@ -42,7 +42,7 @@ QToolButton *addToolButton(QLayout *tools, QAction *action, bool showsText)
     button->setDefaultAction(action);
     button->setFocusPolicy(Qt::TabFocus);
     button->setToolButtonStyle(showsText ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
-    button->setAccessibleName(withoutShortcut(action->text()));
+    button->setAccessibleName(withoutMnemonic(action->text()));
     tools->addWidget(button);
     return button;
 }
@@ -79,7 +79,7 @@ NodesPage::NodesPage(PlanSession &session)
     connect(m_rangePopover, &AddRangePopover::accepted, m_actions, &NodeActions::addNodes);
     connect(m_rangePopover, &Popover::closed, this, [this] { m_rangeButton->setDown(false); });
     setTabOrder(m_tabs, m_table);
-    m_issueStrip->giveWayTo(*m_table);
+    m_issueStrip->collapseToMakeRoomFor(*m_table);
     m_form = addForm(tableLayout);
     m_form->addGap();
     m_form->hide();
@@ -180,7 +180,7 @@ QWidget *NodesPage::buildToolRow()
     tools->addWidget(m_testButton);
     tools->addStretch();
     tools->addWidget(m_tabs, 0, Qt::AlignBottom);
-    row->setWithWords({m_testButton, m_rangeButton, m_addButton});
+    row->setCollapsibleButtons({m_testButton, m_rangeButton, m_addButton});
     return row;
 }
 
@@ -191,7 +191,7 @@ void NodesPage::buildEmptyState()
                        tr("Add a node or a range of nodes, or paste rows from a spreadsheet."),
                        m_table->viewport());
     const auto addButton = [this](QAction *action, const QString &name) {
-        QPushButton *button = newButton(withoutShortcut(action->text()), name);
+        QPushButton *button = newButton(withoutMnemonic(action->text()), name);
         button->setIcon(action->icon());
         m_emptyState->buttons()->addWidget(button);
         connect(button, &QPushButton::clicked, action, &QAction::trigger);
@@ -205,26 +205,26 @@ void NodesPage::buildEmptyState()
 void NodesPage::addAdvancedRows()
 {
     FormRow *row = m_form->addRow();
-    row->addLine({u"cluster/domain"_s, u"clusterDomainEdit"_s});
+    row->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
 
     row = m_form->addRow();
-    row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
-    m_analyzerCountLabel = row->addText(u"sparkAnalyzersLabel"_s);
+    row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
+    m_analyzerCountLabel = row->addSecondaryText(u"sparkAnalyzersLabel"_s);
     row->setExplanation(
         tr("One master is active, the others are on standby. Use at most one per analyzer."));
 
     row = m_form->addRow();
-    row->addLine({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
+    row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
     m_persistenceRow = m_form->addRow();
-    m_persistenceRow->addCheck(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
+    m_persistenceRow->addCheckBox(u"eventProcessor/persistence"_s, u"persistenceCheck"_s);
     m_persistenceRow->setExplanation(
         tr("Receivers in HA mode resume their queries after a restart."));
 
     row = m_form->addRow();
-    row->addCheck(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
+    row->addCheckBox(u"cluster/secureVault"_s, u"secureVaultCheck"_s);
     row->setExplanation(tr("Encrypts the passwords in configuration files. Each start requires the "
                            "keystore password."));
 }
@@ -280,7 +280,7 @@ void NodesPage::showHostNameTestResults()
                        .message = report.target + u": "_s + report.summary,
                        .fix = {.label = report.hint}});
     }
-    m_issueStrip->setFurtherIssues(issues);
+    m_issueStrip->setExtraIssues(issues);
     const ConnectionCounts counts = m_connectionTests.counts(kHostNameProbes);
     m_testButton->setIcon(icon(counts.running > 0 ? u"running"_s : u"plug"_s));
     const QString state = progressText(counts, counts.targets - counts.running, counts.targets,

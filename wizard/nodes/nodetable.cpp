@@ -276,8 +276,8 @@ void NodeTable::updateColumnWidths()
             neededWidth += preferredWidth(column);
         setColumnHidden(static_cast<int>(NodeColumn::Https), neededWidth > viewport()->width());
     }
-    shareColumns(*this,
-                 [this](int column) { return preferredWidth(NodeTableModel::columnAt(column)); });
+    distributeColumnWidths(
+        *this, [this](int column) { return preferredWidth(NodeTableModel::columnAt(column)); });
 }
 
 int NodeTable::preferredWidth(NodeColumn column) const

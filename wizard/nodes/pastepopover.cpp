@@ -82,7 +82,7 @@ PastePopover::PastePopover(PlanSession &session, QWidget *host)
       m_table(new PlanTable(u"pastePreviewTable"_s))
 {
     setObjectName(u"pastePopover"_s);
-    QVBoxLayout *column = addColumn(tr("Paste rows"));
+    QVBoxLayout *column = createTitledLayout(tr("Paste rows"));
     m_title = qobject_cast<QLabel *>(column->itemAt(0)->widget());
     m_explanation = new SecondaryLabel;
     column->addWidget(m_explanation);
@@ -116,7 +116,7 @@ void PastePopover::openFor(const QList<QStringList> &cells, QWidget *anchor, int
                  "paste."));
     refresh();
     openAt(anchor, width);
-    m_table->shareWidth();
+    m_table->fitColumnsToWidth();
     m_table->setCurrentIndex(m_model->index(0, 1));
 }
 
@@ -192,8 +192,8 @@ void PastePopover::refresh()
     appendTargetRow(generatedColumns);
     for (int row = 0; row < m_nodes.size(); ++row)
         appendNodeRow(row, generatedColumns);
-    m_table->setHeightByRows(2, kMaxVisibleRows);
-    m_table->shareWidth();
+    m_table->setVisibleRowRange(2, kMaxVisibleRows);
+    m_table->fitColumnsToWidth();
     updateFooter();
 }
 

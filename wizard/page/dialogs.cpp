@@ -164,7 +164,7 @@ void Dialogs::showHelp(const QString &title, const QString &text, const QList<Fi
     initialiseGuide();
     html += u"<p><a href=\"qrc:/das/guide/README.md\">%1</a></p>"_s.arg(
         tr("User's guide").toHtmlEscaped());
-    openReader(m_window, title)->setHtml(html);
+    openTextViewer(m_window, title)->setHtml(html);
 }
 
 void Dialogs::showError(const QString &text, const Error &error)

@@ -172,7 +172,7 @@ void PlanPage::buildHeader()
     header->addLayout(m_headerButtons);
     page->addLayout(header);
     auto *body = new PageBody;
-    m_body = body->rows();
+    m_body = body->contentLayout();
     page->addWidget(body, 1);
 }
 

@@ -37,7 +37,7 @@ struct ConnectionPanelSetup;
 ///         {
 ///             m_form = addForm();
 ///             FormRow *row = m_form->addRow();
-///             row->addNumber(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
+///             row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
 ///             row->setExplanation(tr("One master is active, the others are on standby."));
 ///         }
 ///         StepStatus status() const override

@@ -195,7 +195,7 @@ QWidget *ChangesPage::diffSide()
     setHelp(*m_grouping, tr("Groups the changes by node or by file."));
     m_grouping->addItems({tr("Group by node"), tr("Group by file")});
     connect(m_grouping, &QComboBox::currentIndexChanged, this, &ChangesPage::fillTree);
-    m_counts = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
+    m_counts = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_counts->setObjectName(u"changesCounts"_s);
     m_showPasswords = new QCheckBox(tr("Show pass&words"));
     m_showPasswords->setObjectName(u"showPasswordsCheck"_s);
@@ -209,7 +209,7 @@ QWidget *ChangesPage::diffSide()
     layout->addLayout(top);
 
     auto *head = new QHBoxLayout;
-    m_file = new ElidedLabel(1, ElidedLabel::Ink::Text, QFont::DemiBold);
+    m_file = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
     m_file->setObjectName(u"changesFileLabel"_s);
     m_on = new SecondaryLabel;
     m_on->setWordWrap(false);

@@ -133,10 +133,10 @@ QWidget *StepRow::makeHead(const RunbookStep &step, int number)
     connect(m_box, &QCheckBox::clicked, this, &StepRow::ticked);
     QLabel *count = newHeading(QString::number(number));
     count->setMinimumWidth(QFontMetrics(count->font()).horizontalAdvance(u"00"_s));
-    m_note = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
+    m_note = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_note->setText(firstSentence(step.note), step.note);
     m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // what the title leaves
-    auto *title = new ElidedLabel(1, ElidedLabel::Ink::Text, QFont::DemiBold);
+    auto *title = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
     title->setText(step.title);
     m_chevron = new QLabel;
     row->addWidget(m_box);

@@ -80,8 +80,8 @@ RowsModel<HomeSetting> *ImportIssues::addSettings(const QString &objectName)
     auto *model = new RowsModel<HomeSetting>(columns, this);
     auto *table = new PlanTable(objectName);
     table->setModel(model);
-    table->setLeastWidths({34, 30, 14, 16});
-    table->setHeightByRows(kMaxTableRows, kMaxTableRows);
+    table->setMinimumColumnWidths({34, 30, 14, 16});
+    table->setVisibleRowRange(kMaxTableRows, kMaxTableRows);
     m_tabs->addTab(table, {});
     return model;
 }
@@ -113,7 +113,7 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     for (Issue issue : cluster.issues) {
         issue.message = namingPages(issue.message);
         issue.fix.label = namingPages(issue.fix.label);
-        rows.append(rowOf(issue));
+        rows.append(toIssueRow(issue));
     }
     m_issues = cluster.issues;
     QSizePolicy policy = m_fix->sizePolicy(); // the list must not jump from row to row
@@ -147,7 +147,7 @@ void ImportIssues::copyAll() const
 {
     QString text;
     for (const IssueRow &row : m_list->rows())
-        text += row.line + u'\n';
+        text += row.reportLine + u'\n';
     QGuiApplication::clipboard()->setText(text);
 }
 

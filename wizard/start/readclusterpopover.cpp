@@ -52,13 +52,13 @@ QStringList homesIn(const QString &path)
 ReadClusterPopover::ReadClusterPopover(QWidget *host)
     : Popover(host),
       m_homes(new PathList(u"home"_s, kMaxHomeRows,
-                           {.name = tr("Installation folders"),
-                            .add = tr("&Add folder..."),
+                           {.accessibleName = tr("Installation folders"),
+                            .addButtonText = tr("&Add folder..."),
                             .iconName = u"folder"_s}))
 {
     setObjectName(u"readClusterPopover"_s);
     setAcceptDrops(true);
-    QVBoxLayout *layout = addColumn(tr("Import existing cluster"));
+    QVBoxLayout *layout = createTitledLayout(tr("Import existing cluster"));
     layout->addWidget(new SecondaryLabel(
         tr("DAS Setup changes nothing on the nodes and does not import passwords.")));
     layout->addLayout(buildAddress());
@@ -273,7 +273,7 @@ void ReadClusterPopover::say(const QString &iconName, const QString &text)
     m_stateIcon->setVisible(!iconName.isEmpty());
     m_stateIcon->setIcon(iconName);
     m_state->setText(text);
-    grow();
+    growToFitContent();
     if (!iconName.isEmpty())
         announce(*m_state, text);
 }

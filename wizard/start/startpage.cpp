@@ -203,7 +203,7 @@ void StartPage::addCards()
     add(Pattern::MinimumHa, tr("&Minimum high availability"),
         tr("Two identical nodes. If one fails, the other takes over."));
     add(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
-    body()->addLayout(ChoiceCard::rowOf(m_cards.values()));
+    body()->addLayout(ChoiceCard::createRow(m_cards.values()));
 }
 
 void StartPage::addReading()
@@ -341,7 +341,7 @@ void StartPage::loadRecentPlans()
              {tr("Nodes"), &RecentPlan::nodes},
              {tr("Saved"), &RecentPlan::saved}},
             this);
-        m_recentList = newList(m_recent, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
+        m_recentList = newReadOnlyTable(m_recent, u"recentPlansList"_s, tr("Recent plans"), {}, 0);
         m_recentList->setSelectionMode(QAbstractItemView::SingleSelection);
         connect(m_recentList, &PlanTable::activated, this, [this](const QModelIndex &index) {
             emit openPlanRequested(QString(m_recent->rows()[index.row()].path));
@@ -349,7 +349,7 @@ void StartPage::loadRecentPlans()
         body()->insertWidget(body()->count() - 1, m_recentList); // the last one is the stretch
     }
     m_recent->setRows(plans);
-    m_recentList->setHeightByRows(1, kMaxShown);
+    m_recentList->setVisibleRowRange(1, kMaxShown);
     m_recentList->setVisible(!plans.isEmpty());
 }
 

@@ -37,8 +37,8 @@ ShownIssue shownIssue(const Cause &cause)
     shown.message =
         CausesView::tr("%1: %2", "nodes, what is wrong").arg(namesText(cause.nodes), shown.message);
     shown.fix = {cure};
-    const IssueRow row = rowOf(shown);
-    shown.detail = row.place.isEmpty() ? row.detail : row.detail + u'\n' + row.place;
+    const IssueRow row = toIssueRow(shown);
+    shown.detail = row.location.isEmpty() ? row.detail : row.detail + u'\n' + row.location;
     shown.fix = {};
     if (!step.isEmpty())
         shown.fix = {CausesView::tr("Go to %1").arg(stepTitle(step)),
@@ -103,7 +103,7 @@ IssuePanel *CausesView::newPanel(const Issue &issue, const QString &step)
         if (!step.isEmpty())
             emit stepRequested(step);
     };
-    panel->setActivation(go);
+    panel->setActivationHandler(go);
     if (QPushButton *button = panel->fixButton())
         connect(button, &QPushButton::clicked, this, go);
     return panel;

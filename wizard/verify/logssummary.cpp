@@ -25,7 +25,7 @@ LogsSummary::LogsSummary(QWidget *parent)
     : Panel(parent),
       m_icon(new StateIcon),
       m_headline(newHeading({}, 1.2)),
-      m_detail(new ElidedLabel(kDetailLines, ElidedLabel::Ink::Secondary)),
+      m_detail(new ElidedLabel(kDetailLines, ElidedLabel::TextColour::Secondary)),
       m_bar(new QProgressBar),
       m_lookAgain(newButton(tr("Re&fresh"), u"lookAgainButton"_s))
 {
@@ -34,7 +34,7 @@ LogsSummary::LogsSummary(QWidget *parent)
     auto *row = new QHBoxLayout(this);
     row->setSpacing(grid.g(1.0 / 2));
     m_icon->setObjectName(u"verifyIcon"_s);
-    m_icon->setBesideText(false);
+    m_icon->setAlignedToFirstLine(false);
     m_icon->setIconSize(grid.g(1.2));
     QSizePolicy keepsPlace = m_icon->sizePolicy();
     keepsPlace.setRetainSizeWhenHidden(true);

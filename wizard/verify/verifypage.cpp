@@ -169,8 +169,8 @@ void VerifyPage::dropEvent(QDropEvent *event)
 
 void VerifyPage::addTable()
 {
-    m_table = newList(m_model, u"logsTable"_s, tr("Nodes and their logs"), {18, 24, 14, 0},
-                      LogSaysColumn);
+    m_table = newReadOnlyTable(m_model, u"logsTable"_s, tr("Nodes and their logs"), {18, 24, 14, 0},
+                               LogSaysColumn);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_noNodes = new EmptyState(u"server"_s, tr("No nodes"),
@@ -192,7 +192,7 @@ void VerifyPage::addTable()
 void VerifyPage::addLogChoice()
 {
     auto *row = newLayout<QHBoxLayout>();
-    m_log = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
+    m_log = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
     m_log->setObjectName(u"logLabel"_s);
     row->addWidget(m_log, 1);
     row->addStretch();

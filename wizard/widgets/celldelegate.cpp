@@ -15,29 +15,29 @@ namespace das {
 QWidget *CellDelegate::createEditor(QWidget *parent, const QStyleOptionViewItem &option,
                                     const QModelIndex &index) const
 {
-    const QString title =
+    const QString columnTitle =
         index.model()->headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString();
     const QStringList choices = index.data(ChoicesRole).toStringList();
     if (choices.isEmpty()) {
         QWidget *editor = QStyledItemDelegate::createEditor(parent, option, index);
-        editor->setAccessibleName(title);
+        editor->setAccessibleName(columnTitle);
         if (auto *edit = qobject_cast<QLineEdit *>(editor);
             edit != nullptr && index.data(SecretRole).toBool())
             edit->setEchoMode(QLineEdit::Password);
         return editor;
     }
-    auto *box = new QComboBox(parent);
-    box->setObjectName(u"cellChoiceBox"_s);
-    box->setAccessibleName(title);
-    box->addItems(choices);
-    box->setCurrentText(index.data().toString());
-    auto *self = const_cast<CellDelegate *>(this); // only to tell that the choice is made
-    connect(box, &QComboBox::activated, self, [self, box] {
-        emit self->commitData(box);
-        emit self->closeEditor(box);
+    auto *comboBox = new QComboBox(parent);
+    comboBox->setObjectName(u"cellChoiceBox"_s);
+    comboBox->setAccessibleName(columnTitle);
+    comboBox->addItems(choices);
+    comboBox->setCurrentText(index.data().toString());
+    auto *self = const_cast<CellDelegate *>(this); // Emitting signals requires a non-const object.
+    connect(comboBox, &QComboBox::activated, self, [self, comboBox] {
+        emit self->commitData(comboBox);
+        emit self->closeEditor(comboBox);
     });
-    QTimer::singleShot(0, box, &QComboBox::showPopup);
-    return box;
+    QTimer::singleShot(0, comboBox, &QComboBox::showPopup);
+    return comboBox;
 }
 
 void CellDelegate::setEditorData(QWidget *editor, const QModelIndex &index) const
@@ -50,8 +50,8 @@ void CellDelegate::setModelData(QWidget *editor, QAbstractItemModel *model,
                                 const QModelIndex &index) const
 {
     const auto *edit = qobject_cast<const QLineEdit *>(editor);
-    if (const auto *box = qobject_cast<const QComboBox *>(editor))
-        model->setData(index, box->currentIndex());
+    if (const auto *comboBox = qobject_cast<const QComboBox *>(editor))
+        model->setData(index, comboBox->currentIndex());
     else if (edit == nullptr || edit->isModified())
         QStyledItemDelegate::setModelData(editor, model, index);
 }
@@ -59,8 +59,8 @@ void CellDelegate::setModelData(QWidget *editor, QAbstractItemModel *model,
 bool CellDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
                              const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    const bool isCut = sizeHint(option, index).width() > option.rect.width();
-    if (event->type() != QEvent::ToolTip || !isCut || !index.data(Qt::ToolTipRole).isNull())
+    const bool isElided = sizeHint(option, index).width() > option.rect.width();
+    if (event->type() != QEvent::ToolTip || !isElided || !index.data(Qt::ToolTipRole).isNull())
         return QStyledItemDelegate::helpEvent(event, view, option, index);
     QToolTip::showText(event->globalPos(), displayText(index.data(), option.locale), view);
     return true;
@@ -73,10 +73,10 @@ void CellDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelInd
         option->textElideMode = Qt::ElideRight;
     if (index.data(ChoicesRole).toStringList().isEmpty())
         return;
-    const int side = Grid(option->font).g(2.0 / 3);
+    const int iconSize = Grid(option->font).g(2.0 / 3);
     option->features |= QStyleOptionViewItem::HasDecoration;
     option->icon = icon(u"chevrondown"_s);
-    option->decorationSize = {side, side};
+    option->decorationSize = {iconSize, iconSize};
     option->decorationPosition = QStyleOptionViewItem::Right;
     option->decorationAlignment = Qt::AlignCenter;
 }

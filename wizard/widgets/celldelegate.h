@@ -4,16 +4,18 @@
 
 namespace das {
 
-/// Edits a cell as its model says: by a list of choices, as a password that nobody sees, else as
-/// text. A choice is set by its position. What has no room is a tool tip: of a path the middle, of
-/// a sentence the end.
+/// Edits table cells with a combo box, a password field or a line edit, depending on the cell's
+/// item data. For a combo box, the model receives the index of the chosen item.
+///
+/// Text that does not fit is elided and shown in a tool tip. In a PlanTable, paths are elided in
+/// the middle and text with spaces is elided at the end.
 class CellDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
     enum Role : int {
-        ChoicesRole = Qt::UserRole + 1, ///< QStringList; none: the cell is no choice
-        SecretRole,                     ///< bool
+        ChoicesRole = Qt::UserRole + 1, ///< A QStringList of choices. If empty, edit as text.
+        SecretRole,                     ///< A bool. If true, the editor hides the typed text.
     };
 
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -27,7 +29,7 @@ public:
                    const QModelIndex &index) override;
 
 protected:
-    /// A choice has a chevron at its end.
+    /// Adds a chevron to cells that offer choices, and elides text with spaces at the end.
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 };
 

@@ -11,12 +11,12 @@
 namespace das {
 
 namespace {
-constexpr int kChevron = 16;
+constexpr int kChevronSize = 16;
 } // namespace
 
-ChevronButton::ChevronButton(Qt::ArrowType chevron, QWidget *parent)
+ChevronButton::ChevronButton(Qt::ArrowType arrowType, QWidget *parent)
     : QToolButton(parent),
-      m_chevron(chevron)
+      m_arrowType(arrowType)
 {
     setAutoRaise(true);
     setFocusPolicy(Qt::TabFocus);
@@ -26,10 +26,10 @@ QSize ChevronButton::sizeHint() const
 {
     const Grid grid(QApplication::font());
     const QFontMetrics metrics(font());
-    // One more pixel: widths are fractions, and half a pixel less would elide the text.
+    // Add one pixel because the text width is rounded, and rounding down would elide the text.
     return {metrics.horizontalAdvance(text()) + 1 + 2 * grid.g(1.0 / 3) + grid.g(1.0 / 3) +
-                kChevron,
-            std::max(metrics.height(), kChevron) + grid.g(1.0 / 3)};
+                kChevronSize,
+            std::max(metrics.height(), kChevronSize) + grid.g(1.0 / 3)};
 }
 
 QSize ChevronButton::minimumSizeHint() const
@@ -54,17 +54,17 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), radius, radius);
     }
     const int gap = grid.g(1.0 / 3);
-    const int room = width() - 3 * gap - kChevron;
+    const int availableWidth = width() - 3 * gap - kChevronSize;
     const QFontMetrics metrics(font());
-    const QString shown = metrics.elidedText(text(), Qt::ElideMiddle, room);
-    const QRect textRect(gap, 0, metrics.horizontalAdvance(shown), height());
-    const QRect chevronRect(textRect.right() + 1 + gap, (height() - kChevron) / 2, kChevron,
-                            kChevron);
+    const QString elidedText = metrics.elidedText(text(), Qt::ElideMiddle, availableWidth);
+    const QRect textRect(gap, 0, metrics.horizontalAdvance(elidedText), height());
+    const QRect chevronRect(textRect.right() + 1 + gap, (height() - kChevronSize) / 2, kChevronSize,
+                            kChevronSize);
     painter.setPen(
         palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), textRect), Qt::AlignVCenter,
-                     shown);
-    das::icon(m_chevron == Qt::DownArrow ? u"chevrondown"_s : u"chevronright"_s)
+                     elidedText);
+    das::icon(m_arrowType == Qt::DownArrow ? u"chevrondown"_s : u"chevronright"_s)
         .paint(&painter, QStyle::visualRect(layoutDirection(), rect(), chevronRect),
                Qt::AlignCenter, isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }

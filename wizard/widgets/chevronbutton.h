@@ -4,12 +4,13 @@
 
 namespace das {
 
-/// A flat tool button with a chevron after its text: a plan's name over its menu, or a way on.
+/// A flat tool button with a chevron after its text. The chevron points down for a button that
+/// opens a menu, and right for a button that leads to another view.
 class ChevronButton : public QToolButton {
     Q_OBJECT
 
 public:
-    explicit ChevronButton(Qt::ArrowType chevron, QWidget *parent = nullptr);
+    explicit ChevronButton(Qt::ArrowType arrowType, QWidget *parent = nullptr);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -18,7 +19,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    Qt::ArrowType m_chevron;
+    Qt::ArrowType m_arrowType;
 };
 
 } // namespace das

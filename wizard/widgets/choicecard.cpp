@@ -23,26 +23,26 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
     m_button->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
     m_button->setAccessibleDescription(explanation);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(1, 1, 1, 1); // the edge
+    layout->setContentsMargins(1, 1, 1, 1); // Leave room for the border.
     layout->setSpacing(grid.g(1.0 / 3));
     if (picture != nullptr) {
         layout->addWidget(picture);
         layout->addSpacing(grid.g(3.0 / 5));
     }
     layout->addWidget(m_button);
-    auto *text = new SecondaryLabel(explanation);
-    const QStyle *look = style();
-    const int indent = look->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
-                       look->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
-    text->setContentsMargins(readingMargins(indent, 0, 0, 0));
-    text->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    layout->addWidget(text);
+    auto *explanationLabel = new SecondaryLabel(explanation);
+    const QStyle *widgetStyle = style();
+    const int indent = widgetStyle->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
+                       widgetStyle->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
+    explanationLabel->setContentsMargins(readingMargins(indent, 0, 0, 0));
+    explanationLabel->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    layout->addWidget(explanationLabel);
     layout->addStretch();
     connect(m_button, &QRadioButton::clicked, this, &ChoiceCard::chosen);
     connect(m_button, &QRadioButton::toggled, this, [this](bool on) { setHighlighted(on); });
 }
 
-QLayout *ChoiceCard::rowOf(const QList<ChoiceCard *> &cards)
+QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
 {
     auto *row = new WrappingRow(2.0 / 3);
     auto *group = new QButtonGroup(row);

@@ -6,24 +6,25 @@ class QRadioButton;
 
 namespace das {
 
-/// A radio button in a panel with a picture and an explanation; the whole panel can be clicked.
+/// A panel with a radio button, an optional picture and an explanation. Clicking anywhere on the
+/// panel selects the radio button.
 class ChoiceCard : public Panel {
     Q_OBJECT
 
 public:
-    /// `picture` may be nullptr. The radio button is called `objectName`.
+    /// Creates a card. `objectName` is assigned to the radio button, and `picture` may be nullptr.
     ChoiceCard(const QString &title, const QString &explanation, const QString &objectName,
                QWidget *picture = nullptr, QWidget *parent = nullptr);
 
-    /// The cards side by side; one of them is chosen.
-    static QLayout *rowOf(const QList<ChoiceCard *> &cards);
+    /// Returns a new layout that places `cards` side by side, and makes them mutually exclusive.
+    static QLayout *createRow(const QList<ChoiceCard *> &cards);
 
     bool isChosen() const;
     void setChosen(bool on);
     QRadioButton *button() const { return m_button; }
 
 signals:
-    /// The user chose it.
+    /// Emitted when the user clicks the card, but not when setChosen() is called.
     void chosen();
 
 protected:

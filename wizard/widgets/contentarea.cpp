@@ -10,7 +10,7 @@ namespace das {
 
 ContentArea::ContentArea(QWidget *content, QWidget *parent) : QScrollArea(parent)
 {
-    makeBare(*this);
+    makeScrollAreaFrameless(*this);
     setWidgetResizable(true);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     setContent(content);

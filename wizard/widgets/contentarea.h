@@ -4,13 +4,13 @@
 
 namespace das {
 
-/// Scrolls its content only where it is higher than there is room; else it is as high as that.
+/// A scroll area that is as tall as its content and scrolls only if there is not enough space.
 class ContentArea : public QScrollArea {
     Q_OBJECT
 
 public:
     explicit ContentArea(QWidget *content, QWidget *parent = nullptr);
-    /// Takes another content and deletes the old one.
+    /// Takes ownership of `content` and deletes the previous content.
     void setContent(QWidget *content);
 
     QSize sizeHint() const override;

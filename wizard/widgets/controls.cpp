@@ -17,9 +17,9 @@ namespace das {
 
 namespace {
 
-class PaletteFollower : public QObject {
+class ItemViewPaletteUpdater : public QObject {
 public:
-    explicit PaletteFollower(QAbstractItemView &view) : QObject(&view), m_view(view)
+    explicit ItemViewPaletteUpdater(QAbstractItemView &view) : QObject(&view), m_view(view)
     {
         view.installEventFilter(this);
         apply();
@@ -35,10 +35,10 @@ public:
 private:
     void apply()
     {
-        const QPalette wanted = itemViewPalette(QApplication::palette());
+        const QPalette desiredPalette = itemViewPalette(QApplication::palette());
         for (const QPalette::ColorRole role : {QPalette::Highlight, QPalette::Base}) {
-            if (m_view.palette().color(role) != wanted.color(role))
-                return m_view.setPalette(wanted);
+            if (m_view.palette().color(role) != desiredPalette.color(role))
+                return m_view.setPalette(desiredPalette);
         }
     }
 
@@ -67,8 +67,8 @@ QPushButton *newButton(const QString &text, const QString &objectName, const QSt
 
 void setFixLabel(QAbstractButton &button, const QString &label)
 {
-    static const QRegularExpression jar(uR"(/.*?([^/]+\.jar))"_s);
-    button.setText(QString(label).replace(jar, u"\\1"_s));
+    static const QRegularExpression jarPath(uR"(/.*?([^/]+\.jar))"_s);
+    button.setText(QString(label).replace(jarPath, u"\\1"_s));
     button.setToolTip(button.text() == label ? QString() : label);
 }
 
@@ -79,7 +79,7 @@ QToolButton *newToolButton(const QString &iconName, const QString &text, const Q
     button->setAutoRaise(true);
     if (!iconName.isEmpty())
         button->setIcon(icon(iconName));
-    button->setToolTip(withoutShortcut(text));
+    button->setToolTip(withoutMnemonic(text));
     button->setAccessibleName(button->toolTip());
     return button;
 }
@@ -95,7 +95,8 @@ QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
     bar->setExpanding(false);
     for (const QString &tab : tabs)
         bar->addTab(tab);
-    if (!tabs.isEmpty()) // as few as they are, they stay whole; what stands beside them gives way
+    // A fixed set of tabs keeps its full width, so the widgets beside the bar shrink instead.
+    if (!tabs.isEmpty())
         bar->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
     return bar;
 }
@@ -116,33 +117,34 @@ QLabel *newHeading(const QString &text, qreal scale)
     return heading;
 }
 
-void makeBare(QScrollArea &area)
+void makeScrollAreaFrameless(QScrollArea &area)
 {
     area.setFrameShape(QFrame::NoFrame);
     area.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area.setFocusPolicy(Qt::NoFocus);
-    area.viewport()->setAutoFillBackground(false); // it would paint Window over the page
+    area.viewport()->setAutoFillBackground(false); // Let the page's background show through.
 }
 
 void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, const QColor &fill,
                bool isHighlighted)
 {
     const QColor accent = widget.palette().color(QPalette::Active, QPalette::Highlight);
-    const QPen edge = isHighlighted ? QPen(accent, 2) : QPen(hairline(widget.palette()), 1);
+    const QPen borderPen = isHighlighted ? QPen(accent, 2) : QPen(hairline(widget.palette()), 1);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(edge);
+    painter.setPen(borderPen);
     painter.setBrush(fill);
     const qreal radius = Grid(&widget).g(1.0 / 5);
-    const qreal inset = edge.widthF() / 2;
+    const qreal inset = borderPen.widthF() / 2;
     painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
 }
 
-QList<QWidget *> tabStopsIn(const QWidget &inside)
+QList<QWidget *> tabStopsIn(const QWidget &container)
 {
     QList<QWidget *> stops;
-    for (QWidget *widget = inside.nextInFocusChain(); widget != &inside;
+    for (QWidget *widget = container.nextInFocusChain(); widget != &container;
          widget = widget->nextInFocusChain()) {
-        if ((widget->focusPolicy() & Qt::TabFocus) == Qt::TabFocus && inside.isAncestorOf(widget))
+        if ((widget->focusPolicy() & Qt::TabFocus) == Qt::TabFocus &&
+            container.isAncestorOf(widget))
             stops.append(widget);
     }
     return stops;
@@ -150,13 +152,13 @@ QList<QWidget *> tabStopsIn(const QWidget &inside)
 
 void followItemViewPalette(QAbstractItemView &view)
 {
-    new PaletteFollower(view);
+    new ItemViewPaletteUpdater(view);
 }
 
-QString withoutShortcut(QString text)
+QString withoutMnemonic(QString text)
 {
-    static const QRegularExpression appended(u"\\(&.\\)"_s);
-    return text.remove(appended).remove(u'&');
+    static const QRegularExpression appendedMnemonic(u"\\(&.\\)"_s);
+    return text.remove(appendedMnemonic).remove(u'&');
 }
 
 } // namespace das

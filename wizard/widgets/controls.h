@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Provides factory functions and small helpers that give the buttons, headings, layouts and cards
+/// of all wizard pages a consistent appearance.
 #include "look/grid.h"
 
 #include <QApplication>
@@ -17,28 +20,30 @@ class QToolButton;
 
 namespace das {
 
-/// A button that only a click or its own keys press, not Enter in a field. `iconName` may be empty.
+/// Creates a push button that never becomes the default button, so pressing Enter in a field does
+/// not click it. `iconName` may be empty.
 QPushButton *newButton(const QString &text, const QString &objectName,
                        const QString &iconName = {});
 
-/// Names a fix on its button. The folders of jars would break the form, and go into the tool tip.
+/// Sets the text of a button that applies an issue's fix. Paths of jar files are shortened to the
+/// file name so that the button stays narrow; the tool tip then shows the full label.
 void setFixLabel(QAbstractButton &button, const QString &label);
 
-/// A flat button with a picture; its words are its tool tip and what readers say.
+/// Creates a flat icon button that uses `text` as its tool tip and accessible name.
 QToolButton *newToolButton(const QString &iconName, const QString &text, const QString &objectName);
 
-/// The tabs that stand on a view and choose what it shows.
+/// Creates a tab bar without pages, for switching the content of the view below it.
 QTabBar *newTabBar(const QString &objectName, const QString &accessibleName,
                    const QStringList &tabs);
 
-/// The line of 1 px between groups of tools.
+/// Creates a one-pixel vertical line that separates groups of tool buttons.
 QWidget *newSeparator();
 
-/// The heading of a part of a page; `scale` is relative to the application's font.
+/// Creates a semi-bold section heading. `scale` is relative to the application's font size.
 QLabel *newHeading(const QString &text, qreal scale = 1);
 
-/// A layout without margins whose parts stand `spacing` G apart. `parent`: the widget that it lays
-/// out, or nullptr for a layout inside another.
+/// Creates a layout without margins. `spacing` is in line heights (see Grid). `parent` is the
+/// widget to lay out, or nullptr for a nested layout.
 template <typename Layout>
 Layout *newLayout(QWidget *parent = nullptr, qreal spacing = 1.0 / 2)
 {
@@ -48,21 +53,23 @@ Layout *newLayout(QWidget *parent = nullptr, qreal spacing = 1.0 / 2)
     return layout;
 }
 
-/// Makes a scroll area that is not seen: no frame, background or focus, and never a bar below.
-void makeBare(QScrollArea &area);
+/// Removes the frame, background and horizontal scroll bar of `area`, and stops it taking focus.
+void makeScrollAreaFrameless(QScrollArea &area);
 
-/// Paints a card in `rect` of `widget`: round corners, and a hairline or 2 px in the accent colour.
+/// Paints a rounded card in `rect`, using the palette of `widget`. The border is a hairline, or two
+/// pixels wide in the accent colour if `isHighlighted` is true.
 void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, const QColor &fill,
                bool isHighlighted = false);
 
-/// The widgets within `inside` that take the focus by Tab, in order; hidden ones, too.
-QList<QWidget *> tabStopsIn(const QWidget &inside);
+/// Returns the descendants of `container` that accept Tab focus, in tab order. Hidden and disabled
+/// widgets are included.
+QList<QWidget *> tabStopsIn(const QWidget &container);
 
-/// Gives the view itemViewPalette(), now and whenever the desktop's colours change.
+/// Applies itemViewPalette() to `view` now and whenever the application's palette changes.
 void followItemViewPalette(QAbstractItemView &view);
 
-/// The text of a button or label without its keyboard shortcut: "Save" of "&Save", and of "(&S)"
-/// behind a text in a script that has no letters on the keys.
-QString withoutShortcut(QString text);
+/// Returns `text` without its mnemonic: "&Save" becomes "Save". Also removes an appended mnemonic
+/// such as "(&S)", which Chinese and Japanese translations use.
+QString withoutMnemonic(QString text);
 
 } // namespace das

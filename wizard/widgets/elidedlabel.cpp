@@ -12,10 +12,10 @@
 
 namespace das {
 
-ElidedLabel::ElidedLabel(int lines, Ink ink, QFont::Weight weight, QWidget *parent)
+ElidedLabel::ElidedLabel(int maxLines, TextColour textColour, QFont::Weight weight, QWidget *parent)
     : QWidget(parent),
-      m_lines(lines),
-      m_ink(ink)
+      m_maxLines(maxLines),
+      m_textColour(textColour)
 {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     setFont(scaled(QApplication::font(), 1, weight));
@@ -34,24 +34,24 @@ void ElidedLabel::setText(const QString &text, const QString &toolTip)
 QSize ElidedLabel::sizeHint() const
 {
     const QFontMetrics metrics(font());
-    return {metrics.horizontalAdvance(m_text) + 1, m_lines * lineHeight()};
+    return {metrics.horizontalAdvance(m_text) + 1, m_maxLines * lineHeight()};
 }
 
 QSize ElidedLabel::minimumSizeHint() const
 {
-    const QSize wanted = sizeHint();
-    return {std::min(wanted.width(), Grid(this).x(4)), wanted.height()};
+    const QSize preferredSize = sizeHint();
+    return {std::min(preferredSize.width(), Grid(this).x(4)), preferredSize.height()};
 }
 
 void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
-    painter.setPen(m_ink == Ink::Secondary
+    painter.setPen(m_textColour == TextColour::Secondary
                        ? secondaryText(palette(), QPalette::Base)
                        : palette().color(QPalette::Active, QPalette::WindowText));
     const int height = lineHeight();
     int top = 0;
-    for (const QString &line : shownLines()) {
+    for (const QString &line : visibleLines()) {
         painter.drawText(QRect(0, top, width(), height),
                          Qt::AlignLeading | Qt::AlignVCenter | Qt::TextSingleLine,
                          inItsOrder(line));
@@ -65,21 +65,22 @@ void ElidedLabel::resizeEvent(QResizeEvent *event)
     applyToolTip();
 }
 
-/// Letters of another script come from another font, which may be higher.
+/// Returns the line height in pixels. It depends on the text, because characters of other scripts
+/// may come from a taller fallback font.
 int ElidedLabel::lineHeight() const
 {
     const QFontMetrics metrics(font());
     return std::max(metrics.lineSpacing(), metrics.size(Qt::TextSingleLine, m_text).height());
 }
 
-QStringList ElidedLabel::shownLines() const
+QStringList ElidedLabel::visibleLines() const
 {
     QTextLayout layout(m_text, font());
     QStringList lines;
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
         line.setLineWidth(width());
-        if (lines.size() + 1 == m_lines) {
+        if (lines.size() + 1 == m_maxLines) {
             lines.append(QFontMetrics(font()).elidedText(m_text.sliced(line.textStart()),
                                                          Qt::ElideRight, width()));
             break;
@@ -96,7 +97,7 @@ void ElidedLabel::applyToolTip()
         setToolTip(m_toolTip);
         return;
     }
-    const QStringList lines = shownLines();
+    const QStringList lines = visibleLines();
     const bool isElided = !lines.isEmpty() && lines.last().endsWith(u'…');
     setToolTip(isElided ? m_text : QString());
 }

@@ -4,18 +4,18 @@
 
 namespace das {
 
-/// A text of at most so many lines; what does not fit is elided and stands in the tooltip. It never
-/// asks for more room than it has.
+/// A label that wraps its text to a fixed number of lines. Text that does not fit is elided and
+/// shown in full in the tool tip, so that long text never widens the layout.
 class ElidedLabel : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Ink : quint8 { Text, Secondary };
+    enum class TextColour : quint8 { Text, Secondary };
 
-    explicit ElidedLabel(int lines, Ink ink = Ink::Text, QFont::Weight weight = QFont::Normal,
-                         QWidget *parent = nullptr);
+    explicit ElidedLabel(int maxLines, TextColour textColour = TextColour::Text,
+                         QFont::Weight weight = QFont::Normal, QWidget *parent = nullptr);
 
-    /// `toolTip`: what stands there instead of the whole text.
+    /// Sets the text. A non-empty `toolTip` replaces the automatic tool tip with the full text.
     void setText(const QString &text, const QString &toolTip = {});
     const QString &text() const { return m_text; }
 
@@ -28,13 +28,13 @@ protected:
 
 private:
     int lineHeight() const;
-    QStringList shownLines() const;
+    QStringList visibleLines() const;
     void applyToolTip();
 
     QString m_text;
     QString m_toolTip;
-    int m_lines;
-    Ink m_ink;
+    int m_maxLines;
+    TextColour m_textColour;
 };
 
 } // namespace das

@@ -13,7 +13,7 @@ namespace {
 constexpr int kIconSize = 32;
 } // namespace
 
-EmptyState::EmptyState(const QString &iconName, const QString &headline, const QString &sentence,
+EmptyState::EmptyState(const QString &iconName, const QString &headline, const QString &description,
                        QWidget *viewport)
     : QWidget(viewport),
       m_buttons(newLayout<QHBoxLayout>())
@@ -22,12 +22,12 @@ EmptyState::EmptyState(const QString &iconName, const QString &headline, const Q
     auto *layout = new QVBoxLayout(this);
     layout->setSpacing(grid.g(1.0 / 3));
     layout->addStretch();
-    auto *picture = new StateIcon(iconName);
-    picture->setBesideText(false);
-    picture->setIconSize(kIconSize);
-    layout->addWidget(picture, 0, Qt::AlignHCenter);
+    auto *stateIcon = new StateIcon(iconName);
+    stateIcon->setAlignedToFirstLine(false);
+    stateIcon->setIconSize(kIconSize);
+    layout->addWidget(stateIcon, 0, Qt::AlignHCenter);
     layout->addWidget(newHeading(headline, 1.2), 0, Qt::AlignHCenter);
-    auto *text = new SecondaryLabel(sentence);
+    auto *text = new SecondaryLabel(description);
     text->setAlignment(Qt::AlignHCenter);
     layout->addWidget(text);
     auto *row = new QHBoxLayout;

@@ -6,16 +6,16 @@ class QHBoxLayout;
 
 namespace das {
 
-/// What stands in a table's viewport while it is empty: icon, headline, one sentence, and the
-/// buttons that end the emptiness. It lays itself over the viewport.
+/// The placeholder for an empty table: an icon, a headline, a description and buttons that add
+/// content. It covers the table's viewport and follows the viewport's size.
 class EmptyState : public QWidget {
     Q_OBJECT
 
 public:
-    EmptyState(const QString &iconName, const QString &headline, const QString &sentence,
+    EmptyState(const QString &iconName, const QString &headline, const QString &description,
                QWidget *viewport);
 
-    /// The row for the buttons.
+    /// Returns the centred layout to which the caller adds buttons.
     QHBoxLayout *buttons() const { return m_buttons; }
 
 protected:

@@ -12,24 +12,24 @@ namespace das {
 
 namespace {
 
-constexpr qreal kTipWidth = 60;
+constexpr qreal kToolTipWidthChars = 60;
 
-/// A tool tip shows plain text as it is, however long its lines are.
-QString wrapped(const QString &text)
+/// Inserts line breaks into `text`, because Qt does not wrap plain-text tool tips.
+QString wrappedForToolTip(const QString &text)
 {
     const QFont font = QToolTip::font();
     QTextLayout layout(text, font);
     QStringList lines;
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(Grid(font).x(kTipWidth));
+        line.setLineWidth(Grid(font).x(kToolTipWidthChars));
         lines.append(text.mid(line.textStart(), line.textLength()).trimmed());
     }
     layout.endLayout();
     return lines.join(u'\n');
 }
 
-void appendColumns(QList<FieldHelp> &help, const QTableView &table)
+void appendColumnHelp(QList<FieldHelp> &help, const QTableView &table)
 {
     const QAbstractItemModel &model = *table.model();
     for (int column = 0; column < model.columnCount(); ++column) {
@@ -46,14 +46,14 @@ void setHelp(QWidget &field, const QString &text)
 {
     field.setWhatsThis(text);
     field.setAccessibleDescription(text);
-    field.setToolTip(wrapped(text));
+    field.setToolTip(wrappedForToolTip(text));
 }
 
 QVariant headerHelp(const QString &text, int role)
 {
     switch (role) {
     case Qt::ToolTipRole:
-        return wrapped(text);
+        return wrappedForToolTip(text);
     case Qt::WhatsThisRole:
     case Qt::AccessibleDescriptionRole:
         return text;
@@ -62,20 +62,20 @@ QVariant headerHelp(const QString &text, int role)
     }
 }
 
-QList<FieldHelp> helpOf(const QList<QWidget *> &fields)
+QList<FieldHelp> collectFieldHelp(const QList<QWidget *> &fields)
 {
     QList<FieldHelp> help;
     for (const QWidget *field : fields) {
         if (!field->isVisible())
             continue;
-        QList<FieldHelp> own;
+        QList<FieldHelp> entries;
         if (!field->whatsThis().isEmpty()) {
             auto *accessible = QAccessible::queryAccessibleInterface(const_cast<QWidget *>(field));
-            own.append({accessible->text(QAccessible::Name), field->whatsThis()});
+            entries.append({accessible->text(QAccessible::Name), field->whatsThis()});
         }
         if (const auto *table = qobject_cast<const QTableView *>(field))
-            appendColumns(own, *table);
-        help = field->hasFocus() ? own + help : help + own;
+            appendColumnHelp(entries, *table);
+        help = field->hasFocus() ? entries + help : help + entries;
     }
     return help;
 }

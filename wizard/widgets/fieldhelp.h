@@ -8,7 +8,7 @@ class QWidget;
 
 namespace das {
 
-/// What a field or a column of a table is, as the help of its page lists it.
+/// The help for one field or table column, as listed in the page's help dialog.
 struct FieldHelp {
     QString label;
     QString text;
@@ -16,15 +16,17 @@ struct FieldHelp {
     bool operator==(const FieldHelp &) const = default;
 };
 
-/// Explains an input: what it is, where its value goes, what breaks if it is wrong. The text is its
-/// tool tip, what a screen reader tells of it, and its part of the page's help.
+/// Sets the help text of an input field. The text becomes the field's tool tip, its description
+/// for screen readers and its entry in the page's help. It should explain what the value is, where
+/// it is written, and what fails if it is wrong.
 void setHelp(QWidget &field, const QString &text);
 
-/// The same for a column of a table: what headerData() answers to `role`.
+/// Returns the headerData() value that presents `text` as the help of a table column. Returns an
+/// invalid QVariant if `role` is not a tool tip, What's This or accessible description role.
 QVariant headerHelp(const QString &text, int role);
 
-/// The help of those fields that are on screen and of the columns of tables; what has the focus
-/// comes first.
-QList<FieldHelp> helpOf(const QList<QWidget *> &fields);
+/// Returns the help of all visible `fields`, including the columns of tables. The help of the
+/// focused field comes first.
+QList<FieldHelp> collectFieldHelp(const QList<QWidget *> &fields);
 
 } // namespace das

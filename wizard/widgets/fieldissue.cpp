@@ -17,26 +17,26 @@ FieldIssue::FieldIssue(QWidget *parent)
     : QWidget(parent),
       m_icon(new StateIcon),
       m_text(new QLabel),
-      m_why(new WhyButton),
-      m_fix(newButton({}, {}))
+      m_whyButton(new WhyButton),
+      m_fixButton(newButton({}, {}))
 {
     auto *layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, Grid(this).g(1.0 / 6));
     layout->setSpacing(Grid(this).g(1.0 / 2));
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
-    // One line stands in the middle of the button's height; the icon follows the first line.
-    const int drop = std::max(0, (m_fix->sizeHint().height() - Grid(this).g()) / 2);
+    // Align the first line of text and the icon with the vertical centre of the fix button.
+    const int topMargin = std::max(0, (m_fixButton->sizeHint().height() - Grid(this).g()) / 2);
     auto *iconColumn = new QVBoxLayout;
-    iconColumn->setContentsMargins(0, drop, 0, 0);
+    iconColumn->setContentsMargins(0, topMargin, 0, 0);
     iconColumn->addWidget(m_icon);
-    m_text->setContentsMargins(0, drop, 0, 0);
+    m_text->setContentsMargins(0, topMargin, 0, 0);
     layout->addLayout(iconColumn);
     layout->setAlignment(iconColumn, Qt::AlignTop);
     layout->addWidget(m_text, 1, Qt::AlignTop);
-    layout->addWidget(m_why, 0, Qt::AlignTop);
-    layout->addWidget(m_fix, 0, Qt::AlignTop);
-    connect(m_fix, &QPushButton::clicked, this, &FieldIssue::fixRequested);
+    layout->addWidget(m_whyButton, 0, Qt::AlignTop);
+    layout->addWidget(m_fixButton, 0, Qt::AlignTop);
+    connect(m_fixButton, &QPushButton::clicked, this, &FieldIssue::fixRequested);
     QWidget::hide();
 }
 
@@ -47,9 +47,9 @@ void FieldIssue::show(const Issue &issue)
     m_message = issue.message;
     m_text->setText(withAdvice(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);
-    m_why->setRule(issue.id);
-    setFixLabel(*m_fix, issue.fix.label);
-    m_fix->setVisible(issue.fix.apply != nullptr);
+    m_whyButton->setRule(issue.id);
+    setFixLabel(*m_fixButton, issue.fix.label);
+    m_fixButton->setVisible(issue.fix.apply != nullptr);
     setVisible(true);
     if (isNew)
         announce(*this, m_text->text());

@@ -12,7 +12,7 @@ namespace das {
 class StateIcon;
 class WhyButton;
 
-/// What is wrong with a field, in a line below it: icon, sentence, and the fix as a button.
+/// Shows an issue below a form field: a severity icon, the message and a button for the fix.
 class FieldIssue : public QWidget {
     Q_OBJECT
 
@@ -20,7 +20,7 @@ public:
     explicit FieldIssue(QWidget *parent = nullptr);
 
     void show(const Issue &issue);
-    /// The rule whose issue is shown; empty while hidden.
+    /// Returns the ID of the rule whose issue is shown, or an empty string if no issue is shown.
     const QString &ruleId() const { return m_ruleId; }
     void clear();
 
@@ -30,8 +30,8 @@ signals:
 private:
     StateIcon *m_icon;
     QLabel *m_text;
-    WhyButton *m_why;
-    QPushButton *m_fix;
+    WhyButton *m_whyButton;
+    QPushButton *m_fixButton;
     QString m_ruleId;
     QString m_message;
 };

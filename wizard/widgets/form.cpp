@@ -13,27 +13,27 @@ namespace das {
 
 namespace {
 
-/// The widths of the column of labels, in x: as the longest label needs it.
-constexpr qreal kNarrowestLabels = 17;
-constexpr qreal kWidestLabels = 32;
-constexpr qreal kWidestForm = 64; ///< in G
+/// The label column is as wide as its longest label, within these limits in character widths.
+constexpr qreal kMinLabelColumnChars = 17;
+constexpr qreal kMaxLabelColumnChars = 32;
+constexpr qreal kMaxFormWidthLines = 64; ///< The maximum form width, in line heights.
 
 } // namespace
 
 Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_session(session)
 {
-    makeBare(*this);
+    makeScrollAreaFrameless(*this);
     setWidgetResizable(true);
     auto *content = new QWidget;
     m_rowsLayout = newLayout<QVBoxLayout>(content, 2.0 / 5);
     m_rowsLayout->addStretch();
-    content->setMaximumWidth(Grid(this).g(kWidestForm));
+    content->setMaximumWidth(Grid(this).g(kMaxFormWidthLines));
     setWidget(content);
     content->setAutoFillBackground(false);
-    m_delay.setSingleShot(true);
-    m_delay.setInterval(300ms);
-    connect(&m_delay, &QTimer::timeout, this, &Form::showIssues);
-    connect(&session, &PlanSession::planChanged, this, &Form::planWasTypedIn);
+    m_issueTimer.setSingleShot(true);
+    m_issueTimer.setInterval(300ms);
+    connect(&m_issueTimer, &QTimer::timeout, this, &Form::showIssues);
+    connect(&session, &PlanSession::planChanged, this, &Form::scheduleIssueUpdate);
 }
 
 FormRow *Form::addRow()
@@ -44,21 +44,22 @@ FormRow *Form::addRow()
     return row;
 }
 
-/// The labels of all rows have one width, so that the fields stand in a column.
-int Form::labelColumn() const
+/// Returns the width of the label column in pixels. All rows use it, so that their fields align.
+int Form::labelColumnWidth() const
 {
     const Grid grid(this);
-    return qBound(grid.x(kNarrowestLabels), m_widestLabel, grid.x(kWidestLabels)) + grid.g(2.0 / 3);
+    return qBound(grid.x(kMinLabelColumnChars), m_widestLabelWidth, grid.x(kMaxLabelColumnChars)) +
+           grid.g(2.0 / 3);
 }
 
-void Form::labelAdded(const QLabel &label)
+void Form::widenLabelColumnFor(const QLabel &label)
 {
     const int width = label.sizeHint().width();
-    if (width <= m_widestLabel)
+    if (width <= m_widestLabelWidth)
         return;
-    m_widestLabel = width;
+    m_widestLabelWidth = width;
     for (FormRow *row : std::as_const(m_rows))
-        row->applyGrid();
+        row->updateMetrics();
 }
 
 QLabel *Form::addHeading(const QString &text)
@@ -93,11 +94,11 @@ void Form::load(const ClusterPlan &plan)
     showIssues();
 }
 
-bool Form::focusField(const QString &where)
+bool Form::focusField(const QString &planKey)
 {
-    for (QString key = whereOf(where); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
+    for (QString key = toFieldKey(planKey); !key.isEmpty(); key = key.section(u'/', 0, -2)) {
         for (const FormRow *row : std::as_const(m_rows)) {
-            QWidget *field = row->fieldOf(key);
+            QWidget *field = row->fieldForKey(key);
             if (field == nullptr || !field->isVisibleTo(this))
                 continue;
             ensureWidgetVisible(field);
@@ -108,20 +109,23 @@ bool Form::focusField(const QString &where)
     return false;
 }
 
-QString Form::keyOf(const QString &where) const
+QString Form::toPlanKey(const QString &fieldKey) const
 {
-    const QString star = connectionKey({});
-    return m_connection.isEmpty() || !where.startsWith(star)
-               ? where
-               : u"connections/%1/"_s.arg(m_connection) + where.sliced(star.size());
+    const QString wildcardPrefix = connectionKey({});
+    return m_connectionName.isEmpty() || !fieldKey.startsWith(wildcardPrefix)
+               ? fieldKey
+               : u"connections/%1/"_s.arg(m_connectionName) +
+                     fieldKey.sliced(wildcardPrefix.size());
 }
 
-QString Form::whereOf(const QString &key) const
+QString Form::toFieldKey(const QString &planKey) const
 {
-    if (m_connection.isEmpty())
-        return withStar(m_session.plan(), key);
-    const QString own = u"connections/%1/"_s.arg(m_connection);
-    return key.startsWith(own) ? connectionKey({}) + key.sliced(own.size()) : key;
+    if (m_connectionName.isEmpty())
+        return withStar(m_session.plan(), planKey);
+    const QString connectionPrefix = u"connections/%1/"_s.arg(m_connectionName);
+    return planKey.startsWith(connectionPrefix)
+               ? connectionKey({}) + planKey.sliced(connectionPrefix.size())
+               : planKey;
 }
 
 void Form::scrollTo(QWidget *widget)
@@ -129,41 +133,42 @@ void Form::scrollTo(QWidget *widget)
     QTimer::singleShot(0, widget, [this, widget] {
         m_rowsLayout->activate();
         QApplication::sendPostedEvents(this->widget(), QEvent::LayoutRequest);
-        const QRect place(widget->mapTo(this->widget(), QPoint()), widget->size());
-        ensureVisible(place.left(), place.bottom(), 0, 1);
-        ensureVisible(place.left(), place.top(), 0, 0); // where it is higher than the form
+        const QRect widgetRect(widget->mapTo(this->widget(), QPoint()), widget->size());
+        ensureVisible(widgetRect.left(), widgetRect.bottom(), 0, 1);
+        // Scroll to the top last, so that the top wins if the widget is taller than the form.
+        ensureVisible(widgetRect.left(), widgetRect.top(), 0, 0);
     });
 }
 
 QSize Form::minimumSizeHint() const
 {
-    // The width of what it holds, so that nothing is ever cut at a side.
+    // The form cannot scroll horizontally, so it must be at least as wide as its content.
     const int width = widget()->minimumSizeHint().width() + verticalScrollBar()->sizeHint().width();
     return {width, Grid(this).g(4)};
 }
 
-void Form::planWasTypedIn()
+void Form::scheduleIssueUpdate()
 {
     if (m_isLoading || !isVisible())
         return;
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), true);
-    m_delay.start();
+    m_issueTimer.start();
 }
 
 QList<Issue> Form::issues() const
 {
     QList<Issue> issues = m_session.issues();
-    if (m_isElsewhere)
-        issues.removeIf(m_isElsewhere);
+    if (m_isIssueExcluded)
+        issues.removeIf(m_isIssueExcluded);
     for (Issue &issue : issues)
-        issue.where = whereOf(issue.where);
+        issue.where = toFieldKey(issue.where);
     return issues;
 }
 
 void Form::showIssues()
 {
-    m_delay.stop();
+    m_issueTimer.stop();
     for (FormRow *row : std::as_const(m_rows))
         row->showIssues(issues(), false);
 }

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Declares the form from which most wizard pages are built. A page calls PlanPage::addForm(), adds
+/// rows and fields, and the form then handles loading, saving, undo and the display of issues.
 #include "session/plansession.h"
 #include "widgets/formrow.h"
 
@@ -13,9 +16,10 @@ class QVBoxLayout;
 
 namespace das {
 
-/// Rows of labelled fields that are bound to the plan, with the issues of each field below it.
-/// It scrolls, never sideways. An issue appears 300 ms after the last key press or at once when
-/// the field is left, and goes at once when it is cured.
+/// A vertically scrolling list of labelled fields that are bound to the plan.
+///
+/// Each field shows its issue below it. A new issue appears 300 ms after the last change, or
+/// immediately when the field loses focus. A resolved issue disappears immediately.
 class Form : public QScrollArea {
     Q_OBJECT
 
@@ -23,32 +27,35 @@ public:
     explicit Form(PlanSession &session, QWidget *parent = nullptr);
 
     FormRow *addRow();
-    /// DemiBold, with a gap above it.
+    /// Adds a semi-bold section heading with a gap above it.
     QLabel *addHeading(const QString &text);
-    /// Any widget over the whole width: a probe panel, choice cards. With a stretch it takes the
-    /// room that is left: a table.
+    /// Adds a widget that spans the full width of the form. With a positive `stretch`, the widget
+    /// also takes the remaining height, which suits a table.
     void addWidget(QWidget *widget, int stretch = 0);
     void addLayout(QLayout *layout);
-    /// The gap between groups, 1 G.
+    /// Adds vertical space that separates groups of rows.
     void addGap();
 
-    /// Plan -> fields, and the issues at once.
+    /// Updates all fields from `plan` and shows their issues without delay.
     void load(const ClusterPlan &plan);
-    /// Focus on the field of that key, or of the closest key above it.
-    bool focusField(const QString &where);
-    /// Whose values the fields of "connections/*" show, by its name; it is in the plan from then
-    /// on.
-    void setConnection(const QString &name) { m_connection = name; }
-    /// The key that `where` of a field stands for in the plan, and the way back.
-    QString keyOf(const QString &where) const;
-    QString whereOf(const QString &key) const;
-    /// Brings the whole widget on screen, once it has the size that it is going to have.
+    /// Focuses the visible field for `planKey`, or else for its nearest parent key. Returns false
+    /// if there is no such field.
+    bool focusField(const QString &planKey);
+    /// Selects the database connection that the fields with "connections/*" keys edit. The plan
+    /// must contain a connection called `name`. By default, the fields edit the first connection.
+    void setConnection(const QString &name) { m_connectionName = name; }
+    /// Returns `fieldKey` with "connections/*" replaced by the name set with setConnection(), if
+    /// any.
+    QString toPlanKey(const QString &fieldKey) const;
+    /// Returns `planKey` with the name of the edited connection replaced by "*".
+    QString toFieldKey(const QString &planKey) const;
+    /// Scrolls `widget` fully into view, after pending layout changes have been applied.
     void scrollTo(QWidget *widget);
     PlanSession &session() const { return m_session; }
-    /// Issues of these rules have another place on the page than below their field.
-    void leaveOut(const std::function<bool(const Issue &)> &isElsewhere)
+    /// Hides the issues for which `isExcluded` returns true, because the page shows them elsewhere.
+    void setIssueExclusion(const std::function<bool(const Issue &)> &isExcluded)
     {
-        m_isElsewhere = isElsewhere;
+        m_isIssueExcluded = isExcluded;
     }
 
     QSize minimumSizeHint() const override;
@@ -56,19 +63,19 @@ public:
 private:
     friend class FormRow;
     QList<Issue> issues() const;
-    int labelColumn() const;
-    void labelAdded(const QLabel &label);
+    int labelColumnWidth() const;
+    void widenLabelColumnFor(const QLabel &label);
     void showIssues();
-    void planWasTypedIn();
+    void scheduleIssueUpdate();
 
     PlanSession &m_session;
     QVBoxLayout *m_rowsLayout;
     QList<FormRow *> m_rows;
-    QTimer m_delay;
-    int m_widestLabel = 0;
-    std::function<bool(const Issue &)> m_isElsewhere;
+    QTimer m_issueTimer;
+    int m_widestLabelWidth = 0;
+    std::function<bool(const Issue &)> m_isIssueExcluded;
     bool m_isLoading = false;
-    QString m_connection; ///< empty: the first
+    QString m_connectionName; ///< If empty, the form edits the plan's first connection.
 };
 
 } // namespace das

@@ -25,30 +25,31 @@ namespace das {
 
 namespace {
 
-/// Fields take the room of their row up to their width before the empty end does.
+/// A large stretch factor lets fields grow to their maximum width before the trailing spacer grows.
 constexpr int kFieldStretch = 1000;
 
-/// What a screen reader is at when the field has the focus.
-QWidget &focusOf(QWidget &field)
+/// Returns the widget that really receives the focus for `field`, and that screen readers describe.
+QWidget &focusTarget(QWidget &field)
 {
     return field.focusProxy() == nullptr ? field : *field.focusProxy();
 }
 
-/// A description that is set is told, even if it is the one that was there.
-void describe(QWidget &field, const QString &description)
+/// Sets the accessible description only if it differs, because Qt notifies screen readers even if
+/// the description is unchanged.
+void updateAccessibleDescription(QWidget &field, const QString &description)
 {
-    if (focusOf(field).accessibleDescription() != description)
-        focusOf(field).setAccessibleDescription(description);
+    if (focusTarget(field).accessibleDescription() != description)
+        focusTarget(field).setAccessibleDescription(description);
 }
 
-QString labelAt(const QString &where)
+QString settingLabel(const QString &fieldKey)
 {
-    return Text::tr(settingAt(where)->label);
+    return Text::tr(settingAt(fieldKey)->label);
 }
 
-QString undoTextAt(const QString &where)
+QString undoTextForSetting(const QString &fieldKey)
 {
-    return FormRow::tr("change of %1").arg(withoutShortcut(labelAt(where)));
+    return FormRow::tr("change of %1").arg(withoutMnemonic(settingLabel(fieldKey)));
 }
 
 } // namespace
@@ -57,69 +58,72 @@ FormRow::FormRow(Form &form) : m_form(form)
 {
     const Grid grid(this);
     auto *column = newLayout<QVBoxLayout>(this, 2.0 / 5);
-    m_line = new QHBoxLayout;
-    m_line->setSpacing(grid.g(1.0 / 2));
-    m_line->addStretch(1);
-    column->addLayout(m_line);
-    m_below = new QVBoxLayout;
-    m_below->setSpacing(grid.g(2.0 / 5));
-    m_below->setContentsMargins(readingMargins(form.labelColumn(), 0, 0, 0));
-    column->addLayout(m_below);
+    m_fieldLayout = new QHBoxLayout;
+    m_fieldLayout->setSpacing(grid.g(1.0 / 2));
+    m_fieldLayout->addStretch(1);
+    column->addLayout(m_fieldLayout);
+    m_belowLayout = new QVBoxLayout;
+    m_belowLayout->setSpacing(grid.g(2.0 / 5));
+    m_belowLayout->setContentsMargins(readingMargins(form.labelColumnWidth(), 0, 0, 0));
+    column->addLayout(m_belowLayout);
     m_explanation = new SecondaryLabel;
     m_explanation->setContentsMargins(0, 0, 0, grid.g(1.0 / 3));
     m_explanation->hide();
-    m_below->addWidget(m_explanation);
+    m_belowLayout->addWidget(m_explanation);
 }
 
-QLineEdit *FormRow::addLine(const LineField &field)
+QLineEdit *FormRow::addLineEdit(const LineField &field)
 {
     auto *edit = new QLineEdit;
     edit->setPlaceholderText(field.placeholder);
-    addSetting(field.where, field.name, edit, field.width,
+    addSetting(field.fieldKey, field.objectName, edit, field.width,
                [this, edit, field](const ClusterPlan &plan) {
                    const QSignalBlocker blocker(edit);
                    const QString text =
-                       field.read ? field.read(plan) : valueOf(plan, field.where).toString();
+                       field.read ? field.read(plan) : valueOf(plan, field.fieldKey).toString();
                    if (edit->text() != text)
                        edit->setText(text);
                });
-    // Dictation and completion change the text without editing it.
+    // Use textChanged(), because dictation and completion change the text without textEdited().
     connect(edit, &QLineEdit::textChanged, this, [this, field](const QString &text) {
-        const QString key = m_form.keyOf(field.where);
+        const QString planKey = m_form.toPlanKey(field.fieldKey);
         const auto write = [&](ClusterPlan &plan) {
             if (field.write)
                 field.write(plan, text);
             else
-                setValueAt(plan, key, text);
+                setValueAt(plan, planKey, text);
         };
-        m_form.session().update(undoTextAt(key), write, key);
+        m_form.session().update(undoTextForSetting(planKey), write, planKey);
     });
     connect(edit, &QLineEdit::editingFinished, this, [this, field] {
-        if (field.finish)
-            m_form.session().update(undoTextAt(field.where), field.finish,
-                                    m_form.keyOf(field.where));
+        if (field.onEditingFinished)
+            m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
+                                    m_form.toPlanKey(field.fieldKey));
         m_form.session().endMerge();
         m_form.showIssues();
     });
     return edit;
 }
 
-QSpinBox *FormRow::addNumber(const QString &where, const QString &name)
+QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName)
 {
     auto *box = new QSpinBox;
-    box->setRange(settingAt(where)->minimum, settingAt(where)->maximum);
-    box->setLocale(QLocale::c()); // the digits of the files, as everywhere else on the page
-    addSetting(where, name, box, kPortWidth, [this, box, where](const ClusterPlan &plan) {
-        const QSignalBlocker blocker(box);
-        const int value = valueOf(plan, where).toInt();
-        // What the plan says is shown as it is, even where the field would not accept it.
-        box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
-        box->setValue(value);
-    });
-    connect(box, &QSpinBox::valueChanged, this, [this, where](int value) {
-        const QString key = m_form.keyOf(where);
+    box->setRange(settingAt(fieldKey)->minimum, settingAt(fieldKey)->maximum);
+    box->setLocale(QLocale::c()); // Use ASCII digits, as in the configuration files.
+    addSetting(fieldKey, objectName, box, kPortWidth,
+               [this, box, fieldKey](const ClusterPlan &plan) {
+                   const QSignalBlocker blocker(box);
+                   const int value = valueOf(plan, fieldKey).toInt();
+                   // Widen the range if necessary, so that an out-of-range value in the plan is
+                   // shown unchanged.
+                   box->setRange(std::min(box->minimum(), value), std::max(box->maximum(), value));
+                   box->setValue(value);
+               });
+    connect(box, &QSpinBox::valueChanged, this, [this, fieldKey](int value) {
+        const QString planKey = m_form.toPlanKey(fieldKey);
         m_form.session().update(
-            undoTextAt(key), [&](ClusterPlan &plan) { setValueAt(plan, key, value); }, key);
+            undoTextForSetting(planKey),
+            [&](ClusterPlan &plan) { setValueAt(plan, planKey, value); }, planKey);
     });
     connect(box, &QSpinBox::editingFinished, this, [this] {
         m_form.session().endMerge();
@@ -128,36 +132,38 @@ QSpinBox *FormRow::addNumber(const QString &where, const QString &name)
     return box;
 }
 
-QCheckBox *FormRow::addCheck(const QString &where, const QString &name)
+QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectName)
 {
-    auto *box = new QCheckBox(labelAt(where));
-    addSetting(where, name, box, kToEdge, [this, box, where](const ClusterPlan &plan) {
-        box->setChecked(valueOf(plan, where).toBool());
-    });
-    connect(box, &QCheckBox::clicked, this, [this, where](bool on) {
-        m_form.session().update(undoTextAt(where),
-                                [&](ClusterPlan &plan) { setValueAt(plan, where, on); });
+    auto *box = new QCheckBox(settingLabel(fieldKey));
+    addSetting(fieldKey, objectName, box, kFullWidth,
+               [this, box, fieldKey](const ClusterPlan &plan) {
+                   box->setChecked(valueOf(plan, fieldKey).toBool());
+               });
+    connect(box, &QCheckBox::clicked, this, [this, fieldKey](bool on) {
+        m_form.session().update(undoTextForSetting(fieldKey),
+                                [&](ClusterPlan &plan) { setValueAt(plan, fieldKey, on); });
         m_form.showIssues();
     });
     return box;
 }
 
-QComboBox *FormRow::addChoice(const ChoiceField &field)
+QComboBox *FormRow::addComboBox(const ChoiceField &field)
 {
     auto *box = new QComboBox;
-    addSetting(field.where, field.name, box, field.width, [box, field](const ClusterPlan &plan) {
-        const QStringList choices = field.choices(plan);
-        QStringList shown;
-        for (int i = 0; i < box->count(); ++i)
-            shown.append(box->itemText(i));
-        if (shown != choices) {
-            box->clear();
-            box->addItems(choices);
-        }
-        box->setCurrentIndex(field.read(plan));
-    });
+    addSetting(field.fieldKey, field.objectName, box, field.width,
+               [box, field](const ClusterPlan &plan) {
+                   const QStringList choices = field.choices(plan);
+                   QStringList currentChoices;
+                   for (int i = 0; i < box->count(); ++i)
+                       currentChoices.append(box->itemText(i));
+                   if (currentChoices != choices) {
+                       box->clear();
+                       box->addItems(choices);
+                   }
+                   box->setCurrentIndex(field.read(plan));
+               });
     connect(box, &QComboBox::activated, this, [this, field](int index) {
-        m_form.session().update(undoTextAt(field.where),
+        m_form.session().update(undoTextForSetting(field.fieldKey),
                                 [&](ClusterPlan &plan) { field.write(plan, index); });
         m_form.showIssues();
     });
@@ -167,20 +173,20 @@ QComboBox *FormRow::addChoice(const ChoiceField &field)
 QPushButton *FormRow::addButton(const QString &text, const QString &objectName)
 {
     QPushButton *button = newButton(text, objectName);
-    m_line->insertWidget(m_line->count() - 1, button);
+    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, button);
     return button;
 }
 
 QPushButton *FormRow::addEndButton(const QString &text, const QString &objectName)
 {
     QPushButton *button = newButton(text, objectName);
-    m_line->addWidget(button);
+    m_fieldLayout->addWidget(button);
     return button;
 }
 
-void FormRow::setFieldVisible(const QString &where, bool on)
+void FormRow::setFieldVisible(const QString &fieldKey, bool on)
 {
-    QWidget *field = fieldOf(where);
+    QWidget *field = fieldForKey(fieldKey);
     field->setVisible(on);
     for (QLabel *label : findChildren<QLabel *>()) {
         if (label->buddy() == field)
@@ -188,18 +194,18 @@ void FormRow::setFieldVisible(const QString &where, bool on)
     }
 }
 
-QLabel *FormRow::addText(const QString &objectName)
+QLabel *FormRow::addSecondaryText(const QString &objectName)
 {
     auto *label = new SecondaryLabel;
     label->setObjectName(objectName);
     label->setWordWrap(false);
-    m_line->insertWidget(m_line->count() - 1, label);
+    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, label);
     return label;
 }
 
-void FormRow::addBelow(QWidget *widget)
+void FormRow::addWidgetBelow(QWidget *widget)
 {
-    m_below->insertWidget(m_below->count() - 1, widget, 0, Qt::AlignLeft);
+    m_belowLayout->insertWidget(m_belowLayout->count() - 1, widget, 0, Qt::AlignLeft);
 }
 
 void FormRow::setExplanation(const QString &text)
@@ -216,19 +222,19 @@ void FormRow::load(const ClusterPlan &plan)
     }
 }
 
-void FormRow::showIssues(const QList<Issue> &issues, bool curedOnly)
+void FormRow::showIssues(const QList<Issue> &issues, bool onlyUpdateShown)
 {
     for (Binding &binding : m_bindings) {
-        const auto found = std::ranges::find(issues, binding.where, &Issue::where);
+        const auto found = std::ranges::find(issues, binding.fieldKey, &Issue::where);
         const Issue *issue = found == issues.end() ? nullptr : &*found;
-        if (!curedOnly || issue == nullptr || binding.issue->ruleId() == issue->id)
+        if (!onlyUpdateShown || issue == nullptr || binding.issue->ruleId() == issue->id)
             showIssue(binding, issue);
     }
 }
 
-QWidget *FormRow::fieldOf(const QString &where) const
+QWidget *FormRow::fieldForKey(const QString &fieldKey) const
 {
-    const auto found = std::ranges::find(m_bindings, where, &Binding::where);
+    const auto found = std::ranges::find(m_bindings, fieldKey, &Binding::fieldKey);
     return found == m_bindings.end() ? nullptr : found->field;
 }
 
@@ -236,61 +242,62 @@ void FormRow::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        applyGrid();
+        updateMetrics();
 }
 
-void FormRow::addSetting(const QString &where, const QString &name, QWidget *field, qreal width,
-                         const Load &load)
+void FormRow::addSetting(const QString &fieldKey, const QString &objectName, QWidget *field,
+                         qreal width, const LoadFunction &load)
 {
-    field->setObjectName(name);
-    setHelp(*field, Text::tr(settingAt(where)->help));
+    field->setObjectName(objectName);
+    setHelp(*field, Text::tr(settingAt(fieldKey)->help));
     const bool hasOwnLabel = qobject_cast<QCheckBox *>(field) != nullptr;
-    addField(hasOwnLabel ? QString() : labelAt(where), field, where, width, load);
+    addField(hasOwnLabel ? QString() : settingLabel(fieldKey), field, fieldKey, width, load);
 }
 
-QVariant FormRow::valueOf(const ClusterPlan &plan, const QString &where) const
+QVariant FormRow::valueOf(const ClusterPlan &plan, const QString &fieldKey) const
 {
-    return valueAt(plan, m_form.keyOf(where)).value_or(PlanValue()).value;
+    return valueAt(plan, m_form.toPlanKey(fieldKey)).value_or(PlanValue()).value;
 }
 
-void FormRow::addField(const QString &label, QWidget *field, const QString &where, qreal width,
-                       const Load &load)
+void FormRow::addField(const QString &label, QWidget *field, const QString &fieldKey, qreal width,
+                       const LoadFunction &load)
 {
-    const int position = m_line->count() - 1;
+    const int position = m_fieldLayout->count() - 1;
     const bool isFirst = m_bindings.isEmpty();
     if (isFirst || !label.isEmpty()) {
         auto *text = new QLabel(label);
         text->setBuddy(field);
         if (isFirst) {
             m_firstLabel = text;
-            m_form.labelAdded(*text);
+            m_form.widenLabelColumnFor(*text);
         }
-        m_line->insertWidget(position, text);
+        m_fieldLayout->insertWidget(position, text);
         if (!isFirst)
-            m_line->insertSpacing(position, Grid(this).g(1.0 / 2));
+            m_fieldLayout->insertSpacing(position, Grid(this).g(1.0 / 2));
     }
     if (field->accessibleName().isEmpty())
-        field->setAccessibleName(withoutShortcut(label));
-    m_line->insertWidget(m_line->count() - 1, field, kFieldStretch);
-    bind(where, field, width, load);
+        field->setAccessibleName(withoutMnemonic(label));
+    m_fieldLayout->insertWidget(m_fieldLayout->count() - 1, field, kFieldStretch);
+    addBinding(fieldKey, field, width, load);
 }
 
-void FormRow::bind(const QString &where, QWidget *field, qreal width, const Load &load)
+void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
+                         const LoadFunction &load)
 {
     auto *issue = new FieldIssue;
     issue->setObjectName(field->objectName() + u"Finding"_s);
-    // Directly below the field, above what the row means.
-    m_below->insertWidget(m_below->count() - 1, issue);
-    m_bindings.append({.where = where,
+    // Place the issue below the field and above the row's explanation.
+    m_belowLayout->insertWidget(m_belowLayout->count() - 1, issue);
+    m_bindings.append({.fieldKey = fieldKey,
                        .field = field,
                        .issue = issue,
-                       .description = focusOf(*field).accessibleDescription(),
+                       .description = focusTarget(*field).accessibleDescription(),
                        .width = width,
                        .load = load});
-    connect(issue, &FieldIssue::fixRequested, this, [this, where, issue, field] {
+    connect(issue, &FieldIssue::fixRequested, this, [this, fieldKey, issue, field] {
         const QList<Issue> issues = m_form.issues();
         const auto found = std::ranges::find_if(issues, [&](const Issue &candidate) {
-            return candidate.where == where && candidate.id == issue->ruleId();
+            return candidate.where == fieldKey && candidate.id == issue->ruleId();
         });
         if (found == issues.end())
             return;
@@ -298,42 +305,42 @@ void FormRow::bind(const QString &where, QWidget *field, qreal width, const Load
         m_form.session().applyFix(*found);
         m_form.load(m_form.session().plan());
     });
-    applyGrid();
+    updateMetrics();
 }
 
 void FormRow::showIssue(Binding &binding, const Issue *issue)
 {
     if (issue == nullptr) {
-        if (binding.action != nullptr)
-            binding.field->removeAction(binding.action);
-        delete std::exchange(binding.action, nullptr);
+        if (binding.iconAction != nullptr)
+            binding.field->removeAction(binding.iconAction);
+        delete std::exchange(binding.iconAction, nullptr);
         binding.issue->clear();
-        describe(*binding.field, binding.description);
+        updateAccessibleDescription(*binding.field, binding.description);
         return;
     }
-    const QIcon picture = icon(iconNameOf(issue->severity));
+    const QIcon severityIcon = icon(iconNameOf(issue->severity));
     auto *edit = qobject_cast<QLineEdit *>(binding.field);
-    if (edit != nullptr && binding.action == nullptr)
-        binding.action = edit->addAction(picture, QLineEdit::TrailingPosition);
-    if (binding.action != nullptr) {
-        binding.action->setIcon(picture);
-        binding.action->setText(issue->message);
+    if (edit != nullptr && binding.iconAction == nullptr)
+        binding.iconAction = edit->addAction(severityIcon, QLineEdit::TrailingPosition);
+    if (binding.iconAction != nullptr) {
+        binding.iconAction->setIcon(severityIcon);
+        binding.iconAction->setText(issue->message);
     }
     binding.issue->show(*issue);
-    describe(*binding.field, issue->message);
+    updateAccessibleDescription(*binding.field, issue->message);
 }
 
-void FormRow::applyGrid()
+void FormRow::updateMetrics()
 {
     if (m_firstLabel != nullptr) {
-        // The layout adds its own spacing before the field.
-        m_firstLabel->setFixedWidth(m_form.labelColumn() - m_line->spacing());
+        // Subtract the spacing that the layout adds between the label and the field.
+        m_firstLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
     }
-    m_below->setContentsMargins(readingMargins(m_form.labelColumn(), 0, 0, 0));
+    m_belowLayout->setContentsMargins(readingMargins(m_form.labelColumnWidth(), 0, 0, 0));
     for (const Binding &binding : std::as_const(m_bindings)) {
         if (binding.width <= 0)
             continue;
-        // A maximum and never a minimum: in a narrow window the form shrinks.
+        // Limit only the maximum width, so that the field can shrink in a narrow window.
         binding.field->setMaximumWidth(Grid(this).x(binding.width));
         binding.field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     }

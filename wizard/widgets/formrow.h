@@ -25,76 +25,85 @@ class FieldIssue;
 class Form;
 struct Issue;
 
-/// Field widths in x: they say what belongs in.
+/// Maximum field widths in character widths. The width of a field hints at the expected input.
 inline constexpr qreal kPortWidth = 11;
 inline constexpr qreal kUserWidth = 32;
 inline constexpr qreal kNameWidth = 36;
 inline constexpr qreal kHostWidth = 45;
-inline constexpr qreal kToEdge = 0; ///< paths and URLs go to the right edge
+inline constexpr qreal kFullWidth = 0; ///< No width limit. Use it for paths and URLs.
 
-// Fields are bound to the value of a key of the plan. Label, help and range are those of its
-// setting: model/plan/settings.cpp.
+// Each field is bound to a key of the plan. The field's label, help text and value range come from
+// the definition of that setting in model/plan/settings.cpp.
 
-/// A line of text.
+/// Describes a line edit for FormRow::addLineEdit().
 struct LineField {
-    QString where; ///< "cluster/domain"
-    QString name;  ///< objectName, "clusterDomainEdit"
-    qreal width = kNameWidth;
+    QString fieldKey;         ///< The plan key to edit, such as "cluster/domain".
+    QString objectName;       ///< The widget's object name, such as "clusterDomainEdit".
+    qreal width = kNameWidth; ///< The maximum width in character widths, or kFullWidth.
     QString placeholder = {};
-    /// In place of the value at `where`, for a text that stands for more than that.
+    /// If set, returns the text to show instead of the value at `fieldKey`.
     std::function<QString(const ClusterPlan &)> read = {};
+    /// If set, stores the text in the plan instead of setting the value at `fieldKey`.
     std::function<void(ClusterPlan &, const QString &)> write = {};
-    std::function<void(ClusterPlan &)> finish = {}; ///< once the field is left
+    /// If set, makes a further change to the plan when the user finishes editing.
+    std::function<void(ClusterPlan &)> onEditingFinished = {};
 };
 
-/// A choice of a few values, by position.
+/// Describes a combo box for FormRow::addComboBox(). `read` and `write` exchange an item index.
 struct ChoiceField {
-    QString where;
-    QString name;
+    QString fieldKey;
+    QString objectName;
     qreal width = kNameWidth;
-    std::function<QStringList(const ClusterPlan &)> choices; ///< made again on each load
+    /// Returns the item texts. It is called each time the form loads the plan.
+    std::function<QStringList(const ClusterPlan &)> choices;
     std::function<int(const ClusterPlan &)> read;
     std::function<void(ClusterPlan &, int)> write;
 };
 
-/// One row of a form: the first label stands in the label column, further ones beside their field.
+/// A row of a Form with one or more fields. The first field's label is in the form's label column,
+/// and the label of each further field is directly before that field.
 class FormRow : public QWidget {
     Q_OBJECT
 
 public:
-    using Load = std::function<void(const ClusterPlan &)>;
+    using LoadFunction = std::function<void(const ClusterPlan &)>;
 
     explicit FormRow(Form &form);
 
-    QLineEdit *addLine(const LineField &field);
-    QSpinBox *addNumber(const QString &where, const QString &name);
-    QCheckBox *addCheck(const QString &where, const QString &name);
-    QComboBox *addChoice(const ChoiceField &field);
-    /// Any widget as the field of a key; with an empty label below the fields of other rows.
-    /// `width` as in LineField; `load` (may be empty) shows the plan in it.
-    void addField(const QString &label, QWidget *field, const QString &where, qreal width = kToEdge,
-                  const Load &load = {});
-    /// A button beside the fields: "Choose...".
+    QLineEdit *addLineEdit(const LineField &field);
+    QSpinBox *addSpinBox(const QString &fieldKey, const QString &objectName);
+    QCheckBox *addCheckBox(const QString &fieldKey, const QString &objectName);
+    QComboBox *addComboBox(const ChoiceField &field);
+    /// Adds any widget as the field for `fieldKey`. If `label` is empty, the field is still aligned
+    /// with the fields of other rows. `width` is the maximum width in character widths. The
+    /// optional `load` function updates the widget from the plan.
+    void addField(const QString &label, QWidget *field, const QString &fieldKey,
+                  qreal width = kFullWidth, const LoadFunction &load = {});
+    /// Adds a button, such as "Choose...", directly after the fields.
     QPushButton *addButton(const QString &text, const QString &objectName);
-    /// The same at the end of the row, to which nothing else is added then.
+    /// Adds a button at the far end of the row. Nothing else may be added to the row afterwards.
     QPushButton *addEndButton(const QString &text, const QString &objectName);
-    /// Shows the issues of a further key at a field of this row.
-    void addKey(const QString &where, QWidget *field) { bind(where, field, kToEdge, {}); }
-    /// Shows or hides a field with its label.
-    void setFieldVisible(const QString &where, bool on);
-    /// Secondary text beside the fields: "of 2 analyzers".
-    QLabel *addText(const QString &objectName);
-    /// A widget below the fields, above what the row means.
-    void addBelow(QWidget *widget);
-    /// What the row means, below its fields; can be set again.
+    /// Shows the issues of an additional key at `field`, which is already part of this row.
+    void addIssueKey(const QString &fieldKey, QWidget *field)
+    {
+        addBinding(fieldKey, field, kFullWidth, {});
+    }
+    /// Shows or hides the field for `fieldKey` together with its label. The field must exist.
+    void setFieldVisible(const QString &fieldKey, bool on);
+    /// Adds a label in the secondary colour after the fields, for text such as "of 2 analyzers".
+    QLabel *addSecondaryText(const QString &objectName);
+    /// Adds a widget below the fields and above the explanation.
+    void addWidgetBelow(QWidget *widget);
+    /// Sets the explanatory text below the fields. An empty text hides the explanation.
     void setExplanation(const QString &text);
     QLabel *explanation() const { return m_explanation; }
 
     void load(const ClusterPlan &plan);
-    /// Shows the first issue of each field; with `curedOnly` only takes away what is cured.
-    void showIssues(const QList<Issue> &issues, bool curedOnly);
-    /// The field of `where`, or nullptr.
-    QWidget *fieldOf(const QString &where) const;
+    /// Shows the first of `issues` for each field. If `onlyUpdateShown` is true, issues that are
+    /// already shown are updated or removed, but no new issue appears.
+    void showIssues(const QList<Issue> &issues, bool onlyUpdateShown);
+    /// Returns the field for `fieldKey`, or nullptr if this row has no such field.
+    QWidget *fieldForKey(const QString &fieldKey) const;
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -102,26 +111,26 @@ protected:
 private:
     friend class Form;
     struct Binding {
-        QString where;
+        QString fieldKey;
         QWidget *field = nullptr;
-        QAction *action = nullptr; ///< trailing icon of a line edit
+        QAction *iconAction = nullptr; ///< The severity icon inside a line edit, if shown.
         FieldIssue *issue = nullptr;
-        QString description; ///< accessible description without an issue
+        QString description; ///< The accessible description to restore after an issue.
         qreal width = 0;
-        Load load;
+        LoadFunction load;
     };
 
-    /// Adds the field of a setting, with its label and help.
-    void addSetting(const QString &where, const QString &name, QWidget *field, qreal width,
-                    const Load &load);
-    QVariant valueOf(const ClusterPlan &plan, const QString &where) const;
-    void bind(const QString &where, QWidget *field, qreal width, const Load &load);
+    /// Adds `field` with the label and help text of the setting at `fieldKey`.
+    void addSetting(const QString &fieldKey, const QString &objectName, QWidget *field, qreal width,
+                    const LoadFunction &load);
+    QVariant valueOf(const ClusterPlan &plan, const QString &fieldKey) const;
+    void addBinding(const QString &fieldKey, QWidget *field, qreal width, const LoadFunction &load);
     void showIssue(Binding &binding, const Issue *issue);
-    void applyGrid();
+    void updateMetrics();
 
     Form &m_form;
-    QHBoxLayout *m_line;
-    QVBoxLayout *m_below;
+    QHBoxLayout *m_fieldLayout;
+    QVBoxLayout *m_belowLayout;
     QLabel *m_firstLabel = nullptr;
     QLabel *m_explanation = nullptr;
     QList<Binding> m_bindings;

@@ -19,75 +19,77 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
 {
     const Grid grid(this);
     auto *layout = newLayout<QHBoxLayout>(this);
-    const int air = shape == Shape::Line ? 0 : grid.g(1.0 / 2);
-    layout->setContentsMargins(readingMargins(grid.g(2.0 / 3), air, grid.g(1.0 / 2), air));
+    const int verticalMargin = shape == Shape::SingleLine ? 0 : grid.g(1.0 / 2);
+    layout->setContentsMargins(
+        readingMargins(grid.g(2.0 / 3), verticalMargin, grid.g(1.0 / 2), verticalMargin));
     const QString detail = withAdvice(issue.detail, issue.fix);
-    if (shape == Shape::Line)
-        addLine(issue, detail);
+    if (shape == Shape::SingleLine)
+        buildSingleLineContent(issue, detail);
     else
-        addTexts(issue, detail);
-    auto *why = new WhyButton;
-    layout->addWidget(why, 0, Qt::AlignVCenter);
-    why->setRule(issue.id);
+        buildWrappedContent(issue, detail);
+    auto *whyButton = new WhyButton;
+    layout->addWidget(whyButton, 0, Qt::AlignVCenter);
+    whyButton->setRule(issue.id);
     if (issue.fix.apply) {
-        m_fix = newButton({}, {});
-        setFixLabel(*m_fix, issue.fix.label);
-        layout->addWidget(m_fix, 0, Qt::AlignVCenter);
+        m_fixButton = newButton({}, {});
+        setFixLabel(*m_fixButton, issue.fix.label);
+        layout->addWidget(m_fixButton, 0, Qt::AlignVCenter);
     }
     setAccessibleName(issue.message);
     setAccessibleDescription(detail);
 }
 
-void IssuePanel::addTexts(const Issue &issue, const QString &detail)
+void IssuePanel::buildWrappedContent(const Issue &issue, const QString &detail)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());
     row->addWidget(new StateIcon(iconNameOf(issue.severity)), 0, Qt::AlignTop);
-    auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 20);
+    auto *textLayout = newLayout<QVBoxLayout>(nullptr, 1.0 / 20);
     QLabel *title = newHeading(issue.message);
     title->setObjectName(u"noticeTitle"_s);
     title->setWordWrap(true);
-    texts->addWidget(title);
+    textLayout->addWidget(title);
     if (!detail.isEmpty()) {
-        texts->addWidget(new SecondaryLabel(detail));
-        texts->itemAt(1)->widget()->setObjectName(u"noticeDetail"_s);
+        textLayout->addWidget(new SecondaryLabel(detail));
+        textLayout->itemAt(1)->widget()->setObjectName(u"noticeDetail"_s);
     }
-    row->addLayout(texts, 1);
+    row->addLayout(textLayout, 1);
 }
 
-void IssuePanel::addLine(const Issue &issue, const QString &detail)
+void IssuePanel::buildSingleLineContent(const Issue &issue, const QString &detail)
 {
     auto *row = static_cast<QHBoxLayout *>(layout());
-    auto *sign = new StateIcon(iconNameOf(issue.severity));
-    sign->setBesideText(false);
-    row->addWidget(sign, 0, Qt::AlignVCenter);
-    auto *title = new ElidedLabel(1, ElidedLabel::Ink::Text, QFont::DemiBold);
+    auto *severityIcon = new StateIcon(iconNameOf(issue.severity));
+    severityIcon->setAlignedToFirstLine(false);
+    row->addWidget(severityIcon, 0, Qt::AlignVCenter);
+    auto *title = new ElidedLabel(1, ElidedLabel::TextColour::Text, QFont::DemiBold);
     title->setText(issue.message);
     row->addWidget(title, 0, Qt::AlignVCenter);
-    auto *rest = new ElidedLabel(1, ElidedLabel::Ink::Secondary);
-    rest->setText(detail);
-    rest->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // the title comes first
-    row->addWidget(rest, 1, Qt::AlignVCenter);
+    auto *detailLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    detailLabel->setText(detail);
+    // Elide the details before the title when space is short.
+    detailLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    row->addWidget(detailLabel, 1, Qt::AlignVCenter);
 }
 
-void IssuePanel::setActivation(const std::function<void()> &activate)
+void IssuePanel::setActivationHandler(const std::function<void()> &handler)
 {
-    m_activate = activate;
+    m_activationHandler = handler;
     setFocusPolicy(Qt::TabFocus);
     setCursor(Qt::PointingHandCursor);
 }
 
 void IssuePanel::mouseReleaseEvent(QMouseEvent *event)
 {
-    if (m_activate && event->button() == Qt::LeftButton && rect().contains(event->pos()))
-        m_activate();
+    if (m_activationHandler && event->button() == Qt::LeftButton && rect().contains(event->pos()))
+        m_activationHandler();
 }
 
 void IssuePanel::keyPressEvent(QKeyEvent *event)
 {
-    const bool isMeant = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter ||
-                         event->key() == Qt::Key_Space;
-    if (m_activate && isMeant)
-        m_activate();
+    const bool isActivationKey = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter ||
+                                 event->key() == Qt::Key_Space;
+    if (m_activationHandler && isActivationKey)
+        m_activationHandler();
     else
         QWidget::keyPressEvent(event);
 }
@@ -98,7 +100,7 @@ void IssuePanel::paintEvent(QPaintEvent * /*event*/)
     const QColor tint = m_severity == Severity::Hint
                             ? palette().color(QPalette::Active, QPalette::Base)
                             : severityTint(m_severity, palette());
-    if (m_shape == Shape::Alone)
+    if (m_shape == Shape::Standalone)
         return paintCard(painter, *this, rect(), tint);
     painter.fillRect(rect(), tint);
     if (m_shape == Shape::Row)

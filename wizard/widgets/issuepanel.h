@@ -10,22 +10,22 @@ class QPushButton;
 
 namespace das {
 
-/// An issue on the tint of what it means: icon, title, what it means, and a button that corrects
-/// it where the program can.
+/// Shows one issue on a background tinted by its severity: an icon, the message, the details, and a
+/// button for the fix if the issue can be fixed automatically.
 class IssuePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// By itself, with round corners; or a row among others in their frame, which may have only
-    /// one line.
-    enum class Shape : quint8 { Alone, FirstRow, Row, Line };
+    /// Selects the panel's appearance. Standalone is a card with rounded corners. FirstRow and Row
+    /// are rows of a framed list, where Row has a separator above it. SingleLine elides the text.
+    enum class Shape : quint8 { Standalone, FirstRow, Row, SingleLine };
 
-    explicit IssuePanel(const Issue &issue, Shape shape = Shape::Alone);
+    explicit IssuePanel(const Issue &issue, Shape shape = Shape::Standalone);
 
-    /// nullptr: only a person can correct it.
-    QPushButton *fixButton() const { return m_fix; }
-    /// A click and Enter do that from now on.
-    void setActivation(const std::function<void()> &activate);
+    /// Returns the button that applies the fix, or nullptr if the issue has no automatic fix.
+    QPushButton *fixButton() const { return m_fixButton; }
+    /// Makes the panel focusable, and calls `handler` on a click or when Enter or Space is pressed.
+    void setActivationHandler(const std::function<void()> &handler);
 
 protected:
     void mouseReleaseEvent(QMouseEvent *event) override;
@@ -33,13 +33,13 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void addTexts(const Issue &issue, const QString &detail);
-    void addLine(const Issue &issue, const QString &detail);
+    void buildWrappedContent(const Issue &issue, const QString &detail);
+    void buildSingleLineContent(const Issue &issue, const QString &detail);
 
     Severity m_severity;
     Shape m_shape;
-    QPushButton *m_fix = nullptr;
-    std::function<void()> m_activate;
+    QPushButton *m_fixButton = nullptr;
+    std::function<void()> m_activationHandler;
 };
 
 } // namespace das

@@ -20,52 +20,54 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxStripRows = 3;
-constexpr int kRowsOfTable = 6;   ///< that a table keeps beside more than one line
-constexpr qreal kListWidth = 120; // x
+/// The strip collapses to one line if the table above it would show fewer rows than this.
+constexpr int kMinVisibleTableRows = 6;
+constexpr qreal kPopoverWidthChars = 120;
 
-/// What is seen at once of the page that the strip is on, which may scroll.
-const QWidget *seenPage(const IssueStrip &strip)
+/// Returns the widget that bounds the visible part of the strip's page: the viewport if the page is
+/// in a scroll area, otherwise the page itself.
+const QWidget *visiblePageArea(const IssueStrip &strip)
 {
     const QWidget *page = strip.parentWidget();
-    const QWidget *around = page->parentWidget();
-    const bool scrolls = around != nullptr && qobject_cast<const QAbstractScrollArea *>(
-                                                  around->parentWidget()) != nullptr;
-    return scrolls ? around : page;
+    const QWidget *pageParent = page->parentWidget();
+    const bool isInScrollArea = pageParent != nullptr && qobject_cast<const QAbstractScrollArea *>(
+                                                             pageParent->parentWidget()) != nullptr;
+    return isInScrollArea ? pageParent : page;
 }
 
 } // namespace
 
-IssueStrip::IssueStrip(PlanSession &session, QStringList prefixes, QWidget *parent)
+IssueStrip::IssueStrip(PlanSession &session, QStringList keyPrefixes, QWidget *parent)
     : QFrame(parent),
       m_session(session),
-      m_prefixes(std::move(prefixes)),
-      m_scroll(new QScrollArea(this))
+      m_keyPrefixes(std::move(keyPrefixes)),
+      m_scrollArea(new QScrollArea(this))
 {
     QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    makeBare(*m_scroll);
-    m_scroll->setWidgetResizable(true);
+    makeScrollAreaFrameless(*m_scrollArea);
+    m_scrollArea->setWidgetResizable(true);
     connect(&session, &PlanSession::planChanged, this, &IssueStrip::rebuild);
     connect(&session, &PlanSession::issuesChanged, this, &IssueStrip::rebuild);
     rebuild();
 }
 
-void IssueStrip::setPrefixes(const QStringList &prefixes)
+void IssueStrip::setKeyPrefixes(const QStringList &keyPrefixes)
 {
-    m_prefixes = prefixes;
+    m_keyPrefixes = keyPrefixes;
     rebuild();
 }
 
-void IssueStrip::setFurtherIssues(const QList<Issue> &issues)
+void IssueStrip::setExtraIssues(const QList<Issue> &issues)
 {
-    if (issues.isEmpty() && m_further.isEmpty())
+    if (issues.isEmpty() && m_extraIssues.isEmpty())
         return;
-    m_further = issues;
+    m_extraIssues = issues;
     rebuild();
 }
 
-void IssueStrip::giveWayTo(QTableView &table)
+void IssueStrip::collapseToMakeRoomFor(QTableView &table)
 {
     m_table = &table;
     setTabOrder(&table, this);
@@ -85,32 +87,36 @@ QSize IssueStrip::minimumSizeHint() const
 
 int IssueStrip::heightForWidth(int width) const
 {
-    const int height = heightOfRows(width);
+    const int height = expandedHeight(width);
     if (m_table == nullptr || height == 0)
         return height;
-    const QWidget *page = seenPage(*this);
-    if (m_tightPage != page->size()) {
-        const int end = page->height() - parentWidget()->layout()->contentsMargins().bottom();
-        const int top = m_table->mapTo(page, QPoint()).y();
-        const int row = m_table->verticalHeader()->defaultSectionSize();
-        const int needed = m_table->horizontalHeader()->height() + kRowsOfTable * row;
-        m_tightPage = end - top - height < needed ? page->size() : QSize();
+    const QWidget *page = visiblePageArea(*this);
+    if (m_collapsedAtPageSize != page->size()) {
+        const int pageBottom =
+            page->height() - parentWidget()->layout()->contentsMargins().bottom();
+        const int tableTop = m_table->mapTo(page, QPoint()).y();
+        const int rowHeight = m_table->verticalHeader()->defaultSectionSize();
+        const int minTableHeight =
+            m_table->horizontalHeader()->height() + kMinVisibleTableRows * rowHeight;
+        m_collapsedAtPageSize =
+            pageBottom - tableTop - height < minTableHeight ? page->size() : QSize();
     }
-    return isLine() ? heightOfLine() : height;
+    return isCollapsed() ? collapsedHeight() : height;
 }
 
-bool IssueStrip::isLine() const
+bool IssueStrip::isCollapsed() const
 {
-    return m_table != nullptr && m_tightPage == seenPage(*this)->size();
+    return m_table != nullptr && m_collapsedAtPageSize == visiblePageArea(*this)->size();
 }
 
-int IssueStrip::heightOfLine() const
+int IssueStrip::collapsedHeight() const
 {
     return Grid(this).g(5.0 / 3) + 4;
 }
 
-/// The strip has no layout: an item with one asks that for the height, which knows no rows.
-int IssueStrip::heightOfRows(int width) const
+/// Returns the height in pixels of the strip when it is not collapsed. The strip has no layout of
+/// its own, because Qt would then ask that layout for the height instead of heightForWidth().
+int IssueStrip::expandedHeight(int width) const
 {
     if (m_content == nullptr)
         return 0;
@@ -124,7 +130,7 @@ int IssueStrip::heightOfRows(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAll)
-        height += Grid(this).g(2); // the height that the line "4 more" had
+        height += Grid(this).g(2); // Keep the height of the removed "4 more" button.
     return height;
 }
 
@@ -132,18 +138,18 @@ void IssueStrip::resizeEvent(QResizeEvent *event)
 {
     QFrame::resizeEvent(event);
     if (heightForWidth(width()) != height())
-        updateGeometry(); // where the table stands is known only now
-    arrange();
+        updateGeometry(); // The table's position is only known after the page has been laid out.
+    layOutChildren();
 }
 
-void IssueStrip::arrange()
+void IssueStrip::layOutChildren()
 {
     const QRect inside = rect().adjusted(1, 1, -1, -1);
-    m_scroll->setGeometry(inside);
-    m_scroll->setVisible(!isLine());
-    if (m_line != nullptr) {
-        m_line->setGeometry(inside);
-        m_line->setVisible(isLine());
+    m_scrollArea->setGeometry(inside);
+    m_scrollArea->setVisible(!isCollapsed());
+    if (m_collapsedRow != nullptr) {
+        m_collapsedRow->setGeometry(inside);
+        m_collapsedRow->setVisible(isCollapsed());
     }
 }
 
@@ -153,19 +159,19 @@ void IssueStrip::paintEvent(QPaintEvent * /*event*/)
     paintCard(painter, *this, rect(), palette().color(QPalette::Active, QPalette::Base));
 }
 
-/// The row that has the focus, or holds what has it; -1: none.
-int IssueStrip::rowInFocus() const
+/// Returns the index of the row that contains the keyboard focus, or -1 if no row does.
+int IssueStrip::focusedRowIndex() const
 {
     const QWidget *focus = QApplication::focusWidget();
-    const auto isIn = [focus](const QWidget *widget) {
+    const auto containsFocus = [focus](const QWidget *widget) {
         return widget != nullptr && (widget == focus || widget->isAncestorOf(focus));
     };
     const int count = m_content == nullptr ? 0 : m_content->layout()->count();
     for (int i = 0; i < count; ++i) {
-        if (isIn(m_content->layout()->itemAt(i)->widget()))
+        if (containsFocus(m_content->layout()->itemAt(i)->widget()))
             return i;
     }
-    return isIn(m_line) ? 0 : -1;
+    return containsFocus(m_collapsedRow) ? 0 : -1;
 }
 
 void IssueStrip::focusRow(int index) const
@@ -173,18 +179,19 @@ void IssueStrip::focusRow(int index) const
     const QLayout *rows = m_content->layout();
     if (rows->isEmpty())
         return;
-    QWidget *row = isLine() ? m_line : rows->itemAt(std::min(index, rows->count() - 1))->widget();
+    QWidget *row =
+        isCollapsed() ? m_collapsedRow : rows->itemAt(std::min(index, rows->count() - 1))->widget();
     const auto *panel = qobject_cast<IssuePanel *>(row);
     QWidget *fix = panel == nullptr ? nullptr : panel->fixButton();
     (fix == nullptr ? row : fix)->setFocus(Qt::OtherFocusReason);
 }
 
-/// Where an issue had the focus, the one that takes its place has it then.
+/// Recreates all rows. If a row had the focus, the new row at the same position gets the focus.
 void IssueStrip::rebuild()
 {
-    const int focused = rowInFocus();
-    QList<Issue> issues = m_further + m_session.issuesUnder(m_prefixes);
-    if (issues.isEmpty() && m_messages.isEmpty() && m_content != nullptr)
+    const int focusedRow = focusedRowIndex();
+    QList<Issue> issues = m_extraIssues + m_session.issuesUnder(m_keyPrefixes);
+    if (issues.isEmpty() && m_announcedMessages.isEmpty() && m_content != nullptr)
         return;
     std::ranges::stable_sort(issues, std::ranges::greater(), &Issue::severity);
     if (issues.size() <= kMaxStripRows)
@@ -192,110 +199,112 @@ void IssueStrip::rebuild()
     m_content = new QWidget;
     m_content->setAutoFillBackground(false);
     auto *rows = newLayout<QVBoxLayout>(m_content, 0);
-    const qsizetype shown = m_showsAll ? issues.size() : std::min(issues.size(), kMaxStripRows);
-    for (const Issue &issue : issues.first(shown))
+    const qsizetype shownCount =
+        m_showsAll ? issues.size() : std::min(issues.size(), kMaxStripRows);
+    for (const Issue &issue : issues.first(shownCount))
         rows->addWidget(newRow(issue, rows->count() == 0 ? IssuePanel::Shape::FirstRow
                                                          : IssuePanel::Shape::Row));
-    if (shown < issues.size()) {
-        QPushButton *more =
-            newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - shown)),
+    if (shownCount < issues.size()) {
+        QPushButton *moreButton =
+            newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - shownCount)),
                       u"moreFindingsButton"_s);
-        more->setFlat(true);
-        more->setFixedHeight(Grid(this).g(2));
+        moreButton->setFlat(true);
+        moreButton->setFixedHeight(Grid(this).g(2));
         connect(
-            more, &QPushButton::clicked, this,
+            moreButton, &QPushButton::clicked, this,
             [this] {
                 m_showsAll = true;
                 rebuild();
             },
             Qt::QueuedConnection);
-        rows->addWidget(more);
+        rows->addWidget(moreButton);
     }
-    m_scroll->setVerticalScrollBarPolicy(m_showsAll ? Qt::ScrollBarAsNeeded
-                                                    : Qt::ScrollBarAlwaysOff);
-    m_scroll->setWidget(m_content); // deletes the rows that were there
-    buildLine(issues);
+    m_scrollArea->setVerticalScrollBarPolicy(m_showsAll ? Qt::ScrollBarAsNeeded
+                                                        : Qt::ScrollBarAlwaysOff);
+    m_scrollArea->setWidget(m_content); // This deletes the previous rows.
+    buildCollapsedRow(issues);
     setVisible(!issues.isEmpty());
     updateGeometry();
-    arrange();
-    orderTabs();
-    if (focused >= 0)
-        focusRow(focused);
-    announceNew(issues);
+    layOutChildren();
+    updateTabOrder();
+    if (focusedRow >= 0)
+        focusRow(focusedRow);
+    announceNewIssues(issues);
 }
 
-void IssueStrip::buildLine(const QList<Issue> &issues)
+void IssueStrip::buildCollapsedRow(const QList<Issue> &issues)
 {
-    delete m_line;
-    m_line = nullptr;
+    delete m_collapsedRow;
+    m_collapsedRow = nullptr;
     if (m_table == nullptr || issues.isEmpty())
         return;
-    m_line = newRow(issues.first(), IssuePanel::Shape::Line);
-    m_line->setParent(this);
+    m_collapsedRow = newRow(issues.first(), IssuePanel::Shape::SingleLine);
+    m_collapsedRow->setParent(this);
     if (issues.size() < 2)
         return;
-    auto *all = new ChevronButton(Qt::DownArrow);
-    all->setObjectName(u"allOfPageButton"_s);
-    all->setText(tr("%n issues", nullptr, static_cast<int>(issues.size())));
-    connect(all, &QToolButton::clicked, this, &IssueStrip::openList);
-    m_line->layout()->addWidget(all);
+    auto *showAllButton = new ChevronButton(Qt::DownArrow);
+    showAllButton->setObjectName(u"allOfPageButton"_s);
+    showAllButton->setText(tr("%n issues", nullptr, static_cast<int>(issues.size())));
+    connect(showAllButton, &QToolButton::clicked, this, &IssueStrip::openIssuePopover);
+    m_collapsedRow->layout()->addWidget(showAllButton);
 }
 
-/// The others, above the line, with their buttons.
-void IssueStrip::openList()
+/// Opens a popover with all issues and their fix buttons, next to the collapsed strip.
+void IssueStrip::openIssuePopover()
 {
-    if (m_list == nullptr) {
-        m_list = new Popover(parentWidget());
-        m_list->setObjectName(u"findingsPopover"_s);
-        m_all = new IssueStrip(m_session, m_prefixes, m_list);
-        m_list->addColumn(tr("Issues on this page"))->addWidget(m_all);
-        connect(m_all, &IssueStrip::activated, m_list, &Popover::closeAndReturnFocus);
-        connect(m_all, &IssueStrip::activated, this, &IssueStrip::activated);
-        connect(m_all, &IssueStrip::fixed, m_list, &Popover::closeAndReturnFocus);
-        connect(m_all, &IssueStrip::fixed, this, &IssueStrip::fixed);
+    if (m_popover == nullptr) {
+        m_popover = new Popover(parentWidget());
+        m_popover->setObjectName(u"findingsPopover"_s);
+        m_popoverStrip = new IssueStrip(m_session, m_keyPrefixes, m_popover);
+        m_popover->createTitledLayout(tr("Issues on this page"))->addWidget(m_popoverStrip);
+        connect(m_popoverStrip, &IssueStrip::activated, m_popover, &Popover::closeAndReturnFocus);
+        connect(m_popoverStrip, &IssueStrip::activated, this, &IssueStrip::activated);
+        connect(m_popoverStrip, &IssueStrip::fixed, m_popover, &Popover::closeAndReturnFocus);
+        connect(m_popoverStrip, &IssueStrip::fixed, this, &IssueStrip::fixed);
     }
-    m_all->m_showsAll = true;
-    m_all->setFurtherIssues(m_further);
-    m_list->openAt(this, Grid(this).x(kListWidth));
+    m_popoverStrip->m_showsAll = true;
+    m_popoverStrip->setExtraIssues(m_extraIssues);
+    m_popover->openAt(this, Grid(this).x(kPopoverWidthChars));
 }
 
-/// New rows would be the last stops of the window: they follow the strip, which is none itself.
-void IssueStrip::orderTabs()
+/// Moves the rows directly after the strip in the tab order. Qt would otherwise put newly created
+/// widgets at the end of the window's tab order.
+void IssueStrip::updateTabOrder()
 {
-    QWidget *last = this;
+    QWidget *previous = this;
     for (QWidget *widget : findChildren<QWidget *>()) {
         if (widget->focusPolicy() == Qt::NoFocus)
             continue;
-        setTabOrder(last, widget);
-        last = widget;
+        setTabOrder(previous, widget);
+        previous = widget;
     }
 }
 
-void IssueStrip::announceNew(const QList<Issue> &issues)
+void IssueStrip::announceNewIssues(const QList<Issue> &issues)
 {
     QStringList messages;
     for (const Issue &issue : issues) {
         messages.append(issue.message);
-        if (!m_messages.contains(issue.message))
+        if (!m_announcedMessages.contains(issue.message))
             announce(*this, issue.message);
     }
-    m_messages = messages;
+    m_announcedMessages = messages;
 }
 
 IssuePanel *IssueStrip::newRow(const Issue &issue, IssuePanel::Shape shape)
 {
     auto *row = new IssuePanel(issue, shape);
-    row->setActivation([this, where = issue.where] { emit activated(where); });
+    row->setActivationHandler([this, planKey = issue.where] { emit activated(planKey); });
     if (row->fixButton() == nullptr)
         return row;
-    // Queued: the fix changes the plan, which deletes this row with its button.
+    // Queue the connection, because applying the fix rebuilds the strip and deletes this button.
     connect(
         row->fixButton(), &QPushButton::clicked, this,
         [this, issue] {
             m_session.applyFix(issue);
-            const bool isNextFix =
-                rowInFocus() >= 0 && qobject_cast<QPushButton *>(QApplication::focusWidget());
-            if (!isNextFix)
+            const bool hasFocusOnNextFix =
+                focusedRowIndex() >= 0 && qobject_cast<QPushButton *>(QApplication::focusWidget());
+            if (!hasFocusOnNextFix)
                 emit fixed(issue.where);
         },
         Qt::QueuedConnection);

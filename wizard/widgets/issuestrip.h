@@ -12,20 +12,24 @@ namespace das {
 
 class Popover;
 
-/// The issues of a table page, below the table: one row each, errors first. Three rows, then
-/// "4 more" opens the whole list in the same height. It shows nothing while there are none.
+/// Lists the issues of a page below its table, one per row and errors first.
+///
+/// The strip shows at most three issues and a button such as "4 more", which turns it into a
+/// scrolling list of the same height. The strip is hidden while there are no issues.
 class IssueStrip : public QFrame {
     Q_OBJECT
 
 public:
-    /// Shows the session's issues below these keys and follows the plan.
-    IssueStrip(PlanSession &session, QStringList prefixes, QWidget *parent);
-    void setPrefixes(const QStringList &prefixes);
-    /// Shown before the session's issues of the same severity: what only this page knows, such as
-    /// a paste.
-    void setFurtherIssues(const QList<Issue> &issues);
-    /// Takes one line, from which the others open, where `table` above it would keep too few rows.
-    void giveWayTo(QTableView &table);
+    /// Creates a strip that shows the session's issues under `keyPrefixes` and keeps them up to
+    /// date.
+    IssueStrip(PlanSession &session, QStringList keyPrefixes, QWidget *parent);
+    void setKeyPrefixes(const QStringList &keyPrefixes);
+    /// Sets issues that come from the page instead of the session, such as test results. They are
+    /// listed before the session's issues of the same severity.
+    void setExtraIssues(const QList<Issue> &issues);
+    /// Lets the strip collapse to one line whenever `table`, which is above it, would otherwise
+    /// show too few rows. A button on that line opens the full list in a popover.
+    void collapseToMakeRoomFor(QTableView &table);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -33,41 +37,47 @@ public:
     int heightForWidth(int width) const override;
 
 signals:
-    /// A row was clicked: the page focuses that key.
-    void activated(const QString &where);
-    /// A fix was made and no other has its place: the focus belongs on what it changed.
-    void fixed(const QString &where);
+    /// Emitted when the user activates an issue. The page should focus the field for `planKey`.
+    void activated(const QString &planKey);
+    /// Emitted after a fix was applied, unless the focus has moved to another button of the strip.
+    /// The page should focus the field for `planKey`.
+    void fixed(const QString &planKey);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    int rowInFocus() const;
+    int focusedRowIndex() const;
     void focusRow(int index) const;
     void rebuild();
     IssuePanel *newRow(const Issue &issue, IssuePanel::Shape shape);
-    void buildLine(const QList<Issue> &issues);
-    void openList();
-    int heightOfRows(int width) const;
-    int heightOfLine() const;
-    bool isLine() const;
-    void arrange();
-    void orderTabs();
-    void announceNew(const QList<Issue> &issues);
+    void buildCollapsedRow(const QList<Issue> &issues);
+    void openIssuePopover();
+    int expandedHeight(int width) const;
+    int collapsedHeight() const;
+    bool isCollapsed() const;
+    void layOutChildren();
+    void updateTabOrder();
+    void announceNewIssues(const QList<Issue> &issues);
 
     PlanSession &m_session;
-    QStringList m_prefixes;
-    QList<Issue> m_further;
-    QScrollArea *m_scroll;
+    QStringList m_keyPrefixes;
+    QList<Issue> m_extraIssues;
+    QScrollArea *m_scrollArea;
     QWidget *m_content = nullptr;
     const QTableView *m_table = nullptr;
-    QWidget *m_line = nullptr; ///< the worst issue, where there is room for one line only
-    Popover *m_list = nullptr;
-    IssueStrip *m_all = nullptr; ///< in that
-    mutable QSize m_tightPage;   ///< in which there is: nothing jumps until it has another size
+    /// The single row with the most severe issue, shown while the strip is collapsed.
+    QWidget *m_collapsedRow = nullptr;
+    Popover *m_popover = nullptr;
+    /// The full list of issues inside m_popover.
+    IssueStrip *m_popoverStrip = nullptr;
+    /// The page size at which the strip collapsed, or an invalid size. The strip stays collapsed
+    /// until the page is resized, so that the layout does not jump as issues come and go.
+    mutable QSize m_collapsedAtPageSize;
     bool m_showsAll = false;
-    QStringList m_messages; ///< of the issues that are shown or told of
+    /// The messages of the current issues, kept so that screen readers announce only new issues.
+    QStringList m_announcedMessages;
 };
 
 } // namespace das

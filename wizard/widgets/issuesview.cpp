@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-/// A text in lines of that width; a path that is longer is broken, too.
+/// Lays out text wrapped to a width in pixels. Long words such as paths are broken if necessary.
 class WrappedText {
 public:
     WrappedText(const QString &text, const QFont &font, int width, Qt::LayoutDirection direction)
@@ -42,35 +42,38 @@ public:
     }
 
     int height() const { return m_height; }
-    void draw(QPainter *painter, const QPoint &place) const { m_layout.draw(painter, place); }
+    void draw(QPainter *painter, const QPoint &position) const { m_layout.draw(painter, position); }
 
 private:
     QTextLayout m_layout;
     int m_height = 0;
 };
 
-/// The parts of a row of that width.
+/// The positions and wrapped texts of one IssueRow at a given width in pixels.
 struct RowLayout {
     RowLayout(const IssueRow &row, const QFont &font, int width, Qt::LayoutDirection direction)
         : grid(font),
-          left(grid.g(2.0 / 3) + (row.icon.isEmpty() ? 0 : iconSide() + grid.g(1.0 / 2))),
-          textWidth(qMax(grid.x(10), width - left - grid.g(2.0 / 3))),
+          textLeft(grid.g(2.0 / 3) + (row.icon.isEmpty() ? 0 : iconSize() + grid.g(1.0 / 2))),
+          textWidth(qMax(grid.x(10), width - textLeft - grid.g(2.0 / 3))),
           title(row.title, scaled(font, 1, QFont::DemiBold), textWidth, direction),
           detail(row.detail, font, textWidth, direction),
-          place(row.place, scaled(font, 0.9), textWidth, direction)
+          location(row.location, scaled(font, 0.9), textWidth, direction)
     {
     }
 
-    static int iconSide() { return QApplication::style()->pixelMetric(QStyle::PM_SmallIconSize); }
+    static int iconSize() { return QApplication::style()->pixelMetric(QStyle::PM_SmallIconSize); }
     int gap() const { return grid.g(1.0 / 2); }
-    int height() const { return gap() + title.height() + detail.height() + place.height() + gap(); }
+    int height() const
+    {
+        return gap() + title.height() + detail.height() + location.height() + gap();
+    }
 
     Grid grid;
-    int left; ///< of the texts
+    int textLeft; ///< The offset of the texts from the row's leading edge, in pixels.
     int textWidth;
     WrappedText title;
     WrappedText detail;
-    WrappedText place;
+    WrappedText location;
 };
 
 class IssueRowDelegate : public QStyledItemDelegate {
@@ -91,21 +94,23 @@ public:
         const RowLayout layout(row, option.font, option.rect.width(), option.direction);
         painter->save();
         paintBackground(painter, option, row, index.row() == 0);
-        const int side = RowLayout::iconSide();
+        const int iconSize = RowLayout::iconSize();
         const int top = option.rect.top() + layout.gap();
-        const QRect sign(option.rect.left() + layout.grid.g(2.0 / 3),
-                         top + qMax(0, (layout.grid.g() - side + 1) / 2), side, side);
+        const QRect iconRect(option.rect.left() + layout.grid.g(2.0 / 3),
+                             top + qMax(0, (layout.grid.g() - iconSize + 1) / 2), iconSize,
+                             iconSize);
         if (!row.icon.isEmpty())
-            icon(row.icon).paint(painter, QStyle::visualRect(option.direction, option.rect, sign));
-        const QRect texts(option.rect.left() + layout.left, top, layout.textWidth, 0);
-        QPoint at = QStyle::visualRect(option.direction, option.rect, texts).topLeft();
+            icon(row.icon).paint(painter,
+                                 QStyle::visualRect(option.direction, option.rect, iconRect));
+        const QRect textRect(option.rect.left() + layout.textLeft, top, layout.textWidth, 0);
+        QPoint position = QStyle::visualRect(option.direction, option.rect, textRect).topLeft();
         painter->setPen(option.palette.color(QPalette::Active, QPalette::Text));
-        layout.title.draw(painter, at);
+        layout.title.draw(painter, position);
         painter->setPen(secondaryText(option.palette, QPalette::Base));
-        at.ry() += layout.title.height();
-        layout.detail.draw(painter, at);
-        at.ry() += layout.detail.height();
-        layout.place.draw(painter, at);
+        position.ry() += layout.title.height();
+        layout.detail.draw(painter, position);
+        position.ry() += layout.detail.height();
+        layout.location.draw(painter, position);
         painter->restore();
     }
 
@@ -129,10 +134,10 @@ private:
     IssuesView *m_view;
 };
 
-QString spoken(const IssueRow &row)
+QString accessibleRowText(const IssueRow &row)
 {
     QStringList parts{row.severity ? severityName(*row.severity) : QString(), row.title, row.detail,
-                      row.place};
+                      row.location};
     parts.removeAll({});
     return parts.join(u", "_s);
 }
@@ -145,7 +150,7 @@ public:
     {
         if (!checkIndex(index, CheckIndexOption::IndexIsValid))
             return {};
-        return role == Qt::AccessibleTextRole ? spoken(rows()[index.row()])
+        return role == Qt::AccessibleTextRole ? accessibleRowText(rows()[index.row()])
                                               : RowsModel::data(index, role);
     }
     Qt::ItemFlags flags(const QModelIndex &index) const override
@@ -157,29 +162,30 @@ public:
 
 } // namespace
 
-IssueRow rowOf(const Issue &issue)
+IssueRow toIssueRow(const Issue &issue)
 {
     QStringList parts{withFullStop(issue.detail), withFullStop(issue.fix.label)};
     parts.removeAll({});
-    QString place = issue.place.line > 0 ? issue.place.text() : issue.place.file;
+    QString location = issue.place.line > 0 ? issue.place.text() : issue.place.file;
     if (issue.count > 1)
-        place = IssuesView::tr("%1, the first of %2", "file and line, number of times")
-                    .arg(place, QString::number(issue.count));
+        location = IssuesView::tr("%1, the first of %2", "file and line, number of times")
+                       .arg(location, QString::number(issue.count));
     parts.prepend(withFullStop(issue.message));
-    const Error line{severityName(issue.severity) + u": "_s + parts.join(u' '), issue.place.file,
-                     static_cast<int>(issue.place.line)};
+    const Error reportLine{severityName(issue.severity) + u": "_s + parts.join(u' '),
+                           issue.place.file, static_cast<int>(issue.place.line)};
     return {.icon = iconNameOf(issue.severity),
             .severity = issue.severity,
             .title = issue.message,
             .detail = parts.mid(1).join(u' '),
-            .place = place,
-            .where = issue.where,
-            .line = line.text()};
+            .location = location,
+            .planKey = issue.where,
+            .reportLine = reportLine.text()};
 }
 
 IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
     : m_model(new IssuesModel(
-          {{.title = tr("Issues"), .text = &IssueRow::title, .toolTip = &IssueRow::place}}, this))
+          {{.title = tr("Issues"), .text = &IssueRow::title, .toolTip = &IssueRow::location}},
+          this))
 {
     setObjectName(objectName);
     setAccessibleName(accessibleName);
@@ -190,12 +196,12 @@ IssuesView::IssuesView(const QString &objectName, const QString &accessibleName)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setEditTriggers(QAbstractItemView::NoEditTriggers);
     followItemViewPalette(*this);
-    // Rows keep their place, but another text may need another height.
+    // RowsModel updates rows in place, so recompute the row heights when the texts change.
     connect(m_model, &QAbstractItemModel::dataChanged, this,
             &IssuesView::scheduleDelayedItemsLayout);
     connect(this, &QListView::activated, this, [this](const QModelIndex &index) {
-        if (const QString where = rows()[index.row()].where; !where.isEmpty())
-            emit chosen(where);
+        if (const QString planKey = rows()[index.row()].planKey; !planKey.isEmpty())
+            emit chosen(planKey);
     });
 }
 
@@ -218,7 +224,7 @@ void IssuesView::selectFirst()
 void IssuesView::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Copy) && currentIndex().isValid())
-        QGuiApplication::clipboard()->setText(rows()[currentIndex().row()].line);
+        QGuiApplication::clipboard()->setText(rows()[currentIndex().row()].reportLine);
     else
         QListView::keyPressEvent(event);
 }

@@ -11,22 +11,28 @@ namespace das {
 template <typename Row>
 class RowsModel;
 
-/// A row of a IssuesView. One without an icon is the heading of those below it.
+/// A row of an IssuesView. A row without an icon is a heading for the rows below it.
 struct IssueRow {
+    /// The name of the icon in resources/icons.
     QString icon = {};
-    std::optional<Severity> severity = {}; ///< none: nothing is wrong
+    /// The severity of the issue, or std::nullopt if the row is not an issue.
+    std::optional<Severity> severity = {};
     QString title;
-    QString detail = {}; ///< what that means, and what to do
-    QString place = {};  ///< FILE:LINE, and how often
-    QString where = {};  ///< key of the plan file that it leads to
-    QString line = {};   ///< as a report has it, to be copied
+    /// The explanation of the issue, followed by the suggested fix.
+    QString detail = {};
+    /// The source of the issue as FILE:LINE, with the number of occurrences if there are several.
+    QString location = {};
+    /// The plan key whose field is focused when the user activates the row. May be empty.
+    QString planKey = {};
+    /// The whole issue as one line of plain text, for copying to the clipboard.
+    QString reportLine = {};
 
     bool operator==(const IssueRow &) const = default;
 };
-IssueRow rowOf(const Issue &issue);
+IssueRow toIssueRow(const Issue &issue);
 
-/// Issues one below the other: icon, what is wrong, what to do, and where it stands. Ctrl+C
-/// copies the line of the report.
+/// A list of issues, each with an icon, the message, the suggested fix and the file location.
+/// Ctrl+C copies the current issue as one line of text.
 class IssuesView : public QListView {
     Q_OBJECT
 
@@ -35,12 +41,12 @@ public:
 
     void setRows(const QList<IssueRow> &rows);
     const QList<IssueRow> &rows() const;
-    /// Makes the first finding the current one.
+    /// Makes the first row that is not a heading the current row.
     void selectFirst();
 
 signals:
-    /// The user wants to see the field of that key of the plan.
-    void chosen(const QString &where);
+    /// Emitted when the user activates a row that refers to a key of the plan.
+    void chosen(const QString &planKey);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

@@ -10,39 +10,44 @@ namespace das {
 PageBody::PageBody()
 {
     auto *content = new QWidget;
-    m_rows = newLayout<QVBoxLayout>(content);
-    makeBare(*this);
+    m_contentLayout = newLayout<QVBoxLayout>(content);
+    makeScrollAreaFrameless(*this);
     setWidget(content);
     content->setAutoFillBackground(false);
-    connect(qApp, &QApplication::focusChanged, this, [this](QWidget * /*old*/, QWidget *now) {
-        if (now != nullptr && widget()->isAncestorOf(now))
-            ensureWidgetVisible(now);
-    });
+    connect(qApp, &QApplication::focusChanged, this,
+            [this](QWidget * /*old*/, QWidget *focusedWidget) {
+                if (focusedWidget != nullptr && widget()->isAncestorOf(focusedWidget))
+                    ensureWidgetVisible(focusedWidget);
+            });
 }
 
 bool PageBody::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == widget() && event->type() == QEvent::LayoutRequest)
-        fit();
+        resizeContent();
     return QScrollArea::eventFilter(watched, event);
 }
 
 void PageBody::resizeEvent(QResizeEvent *event)
 {
     QScrollArea::resizeEvent(event);
-    // Issues take one line on a low page; layouts remember heights by the width alone.
-    for (QWidget *part : widget()->findChildren<QWidget *>(QString(), Qt::FindDirectChildrenOnly))
-        part->updateGeometry();
-    fit();
+    // Invalidate the children's cached heights. Layouts cache them by width only, but the height of
+    // an IssueStrip also depends on the height of the page.
+    for (QWidget *child : widget()->findChildren<QWidget *>(QString(), Qt::FindDirectChildrenOnly))
+        child->updateGeometry();
+    resizeContent();
 }
 
-/// setWidgetResizable() would scroll as soon as a table is lower than it would like to be.
-void PageBody::fit()
+/// Resizes the content to fill the viewport, but not below its minimum height. With
+/// setWidgetResizable(), the page would scroll as soon as a table got less than its preferred
+/// height.
+void PageBody::resizeContent()
 {
-    const QSize room = viewport()->size();
-    const int needed = m_rows->hasHeightForWidth() ? m_rows->minimumHeightForWidth(room.width())
-                                                   : m_rows->minimumSize().height();
-    widget()->resize(room.width(), std::max(room.height(), needed));
+    const QSize viewportSize = viewport()->size();
+    const int minHeight = m_contentLayout->hasHeightForWidth()
+                              ? m_contentLayout->minimumHeightForWidth(viewportSize.width())
+                              : m_contentLayout->minimumSize().height();
+    widget()->resize(viewportSize.width(), std::max(viewportSize.height(), minHeight));
 }
 
 } // namespace das

@@ -6,24 +6,24 @@ class QVBoxLayout;
 
 namespace das {
 
-/// What a page has below its title. It scrolls where the window is too low for it, so that nothing
-/// is squeezed.
+/// The area of a page below its title. It scrolls if the window is shorter than the content's
+/// minimum height, so that no widget is squeezed.
 class PageBody : public QScrollArea {
     Q_OBJECT
 
 public:
     PageBody();
 
-    QVBoxLayout *rows() const { return m_rows; }
+    QVBoxLayout *contentLayout() const { return m_contentLayout; }
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void fit();
+    void resizeContent();
 
-    QVBoxLayout *m_rows;
+    QVBoxLayout *m_contentLayout;
 };
 
 } // namespace das

@@ -10,7 +10,7 @@ namespace das {
 
 Panel::Panel(QWidget *parent, Surface surface) : QFrame(parent), m_surface(surface)
 {
-    applyGrid();
+    updateMetrics();
 }
 
 void Panel::setHighlighted(bool on)
@@ -21,10 +21,10 @@ void Panel::setHighlighted(bool on)
 
 void Panel::paintEvent(QPaintEvent * /*event*/)
 {
-    const bool isWindow =
+    const bool usesWindowColour =
         m_surface == Surface::Window || (m_surface == Surface::Choice && isDark(palette()));
     const QColor fill =
-        palette().color(QPalette::Active, isWindow ? QPalette::Window : QPalette::Base);
+        palette().color(QPalette::Active, usesWindowColour ? QPalette::Window : QPalette::Base);
     QPainter painter(this);
     paintCard(painter, *this, rect(), fill, m_isHighlighted);
 }
@@ -33,15 +33,15 @@ void Panel::changeEvent(QEvent *event)
 {
     QFrame::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        applyGrid();
+        updateMetrics();
 }
 
-void Panel::applyGrid()
+void Panel::updateMetrics()
 {
     const Grid grid(this);
-    const int across = grid.g(2.0 / 3);
-    const int along = grid.g(1.0 / 2);
-    setContentsMargins(across, along, across, along);
+    const int horizontalMargin = grid.g(2.0 / 3);
+    const int verticalMargin = grid.g(1.0 / 2);
+    setContentsMargins(horizontalMargin, verticalMargin, horizontalMargin, verticalMargin);
 }
 
 } // namespace das

@@ -4,17 +4,18 @@
 
 namespace das {
 
-/// A card with a hairline and round corners. Base is for things to read, Window for anything that
-/// holds input controls.
+/// A card with a thin border and rounded corners.
 class Panel : public QFrame {
     Q_OBJECT
 
 public:
-    /// Choice: Base, but Window in dark, where outlines of controls disappear on Base.
+    /// The panel's background colour. Use Base for read-only content and Window for input controls.
+    /// Choice uses Base in a light palette and Window in a dark one, where the outlines of controls
+    /// are invisible on Base.
     enum class Surface : quint8 { Base, Window, Choice };
 
     explicit Panel(QWidget *parent = nullptr, Surface surface = Surface::Base);
-    /// Draws a 2 px edge in the accent colour.
+    /// Sets whether the panel has a two-pixel border in the accent colour.
     void setHighlighted(bool on);
     bool isHighlighted() const { return m_isHighlighted; }
 
@@ -23,7 +24,7 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void applyGrid();
+    void updateMetrics();
 
     Surface m_surface;
     bool m_isHighlighted = false;

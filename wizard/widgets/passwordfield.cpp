@@ -10,59 +10,59 @@
 
 namespace das {
 
-PasswordField::PasswordField(PlanSession &session, const QString &password,
+PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
                              const QString &objectName, QWidget *parent)
     : QLineEdit(parent),
       m_session(session),
-      m_password(password),
-      m_eye(addAction(icon(u"eye"_s), TrailingPosition))
+      m_passwordName(passwordName),
+      m_revealAction(addAction(icon(u"eye"_s), TrailingPosition))
 {
     setObjectName(objectName);
-    m_eye->setObjectName(objectName + u"Eye"_s);
-    m_eye->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_E));
-    m_eye->setShortcutContext(Qt::WidgetShortcut);
-    setShown(false);
-    setHelp(*this, password == kSvnPasswordName
+    m_revealAction->setObjectName(objectName + u"Eye"_s);
+    m_revealAction->setShortcut(QKeyCombination(Qt::CTRL, Qt::Key_E));
+    m_revealAction->setShortcutContext(Qt::WidgetShortcut);
+    setRevealed(false);
+    setHelp(*this, passwordName == kSvnPasswordName
                        ? tr("Sets SvnPassword in carbon.xml or in Secure Vault. It is not saved in "
                             "the plan. Press Ctrl+E to show it.")
                        : tr("The password in every datasource, or in Secure Vault. It is not saved "
                             "in the plan. Press Ctrl+E to show it."));
-    connect(m_eye, &QAction::triggered, this, [this] { setShown(!isShown()); });
+    connect(m_revealAction, &QAction::triggered, this, [this] { setRevealed(!isRevealed()); });
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
-        m_session.setSecret(m_password, text.isEmpty() ? std::nullopt : std::optional(text));
+        m_session.setSecret(m_passwordName, text.isEmpty() ? std::nullopt : std::optional(text));
     });
     connect(this, &QLineEdit::editingFinished, this,
-            [this] { RememberedPasswords::of(m_session).wasTyped(m_password); });
+            [this] { RememberedPasswords::of(m_session).wasTyped(m_passwordName); });
     connect(&session, &PlanSession::secretsChanged, this, &PasswordField::load);
     load();
 }
 
-void PasswordField::setPassword(const QString &name)
+void PasswordField::setPasswordName(const QString &name)
 {
-    if (name == m_password)
+    if (name == m_passwordName)
         return;
-    m_password = name;
-    setShown(false);
+    m_passwordName = name;
+    setRevealed(false);
     load();
 }
 
-void PasswordField::setShown(bool on)
+void PasswordField::setRevealed(bool on)
 {
     setEchoMode(on ? QLineEdit::Normal : QLineEdit::Password);
-    m_eye->setIcon(icon(on ? u"eyeoff"_s : u"eye"_s));
-    m_eye->setText(on ? tr("Hide the password") : tr("Show the password"));
+    m_revealAction->setIcon(icon(on ? u"eyeoff"_s : u"eye"_s));
+    m_revealAction->setText(on ? tr("Hide the password") : tr("Show the password"));
 }
 
 void PasswordField::hideEvent(QHideEvent *event)
 {
     QLineEdit::hideEvent(event);
-    setShown(false);
+    setRevealed(false);
 }
 
 void PasswordField::load()
 {
     const QSignalBlocker blocker(this);
-    const QString password = m_session.secrets().value(m_password);
+    const QString password = m_session.secrets().value(m_passwordName);
     if (text() != password)
         setText(password);
 }

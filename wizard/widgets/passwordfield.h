@@ -8,21 +8,21 @@ namespace das {
 
 class PlanSession;
 
-/// A password of the session's secrets, with an eye that shows it. It never enters the plan, and
-/// leaving the page hides it again.
+/// Edits a password in the session's secrets; the password is never stored in the plan. An eye
+/// button reveals the text, which is masked again when the field is hidden.
 class PasswordField : public QLineEdit {
     Q_OBJECT
 
 public:
-    /// `password`: its name (plan/secrets.h).
-    PasswordField(PlanSession &session, const QString &password, const QString &objectName,
+    /// Creates a field for the secret called `passwordName` (see plan/secrets.h).
+    PasswordField(PlanSession &session, const QString &passwordName, const QString &objectName,
                   QWidget *parent = nullptr);
 
-    /// Shows another one than before.
-    void setPassword(const QString &name);
+    /// Switches the field to the secret called `name` and masks the text.
+    void setPasswordName(const QString &name);
 
-    bool isShown() const { return echoMode() == QLineEdit::Normal; }
-    void setShown(bool on);
+    bool isRevealed() const { return echoMode() == QLineEdit::Normal; }
+    void setRevealed(bool on);
 
 protected:
     void hideEvent(QHideEvent *event) override;
@@ -31,8 +31,8 @@ private:
     void load();
 
     PlanSession &m_session;
-    QString m_password;
-    QAction *m_eye;
+    QString m_passwordName;
+    QAction *m_revealAction;
 };
 
 } // namespace das

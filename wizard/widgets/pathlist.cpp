@@ -12,47 +12,48 @@ namespace das {
 
 namespace {
 
-constexpr qreal kRowHeight = 5.0 / 3;
+constexpr qreal kRowHeightLines = 5.0 / 3;
 
 } // namespace
 
-PathList::PathList(const QString &id, int rows, const PathListTexts &texts, QWidget *parent)
+PathList::PathList(const QString &id, int visibleRows, const PathListTexts &texts, QWidget *parent)
     : QWidget(parent),
       m_iconName(texts.iconName),
       m_list(new QListWidget)
 {
-    const QString named = id.at(0).toUpper() + id.mid(1);
+    const QString capitalizedId = id.at(0).toUpper() + id.mid(1);
     setObjectName(id + u's');
     m_list->setObjectName(id + u"sList"_s);
-    m_list->setAccessibleName(texts.name);
+    m_list->setAccessibleName(texts.accessibleName);
     setHelp(*m_list, texts.help);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setTextElideMode(Qt::ElideMiddle);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setUniformItemSizes(true);
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_list->setFixedHeight(rows * Grid(this).g(kRowHeight) + 2 * m_list->frameWidth());
+    m_list->setFixedHeight(visibleRows * Grid(this).g(kRowHeightLines) + 2 * m_list->frameWidth());
     followItemViewPalette(*m_list);
     auto *layout = newLayout<QHBoxLayout>(this);
     layout->addWidget(m_list, 1);
-    QPushButton *add = newButton(texts.add, u"add%1Button"_s.arg(named), u"add"_s);
-    add->setAccessibleName(texts.addName);
-    m_remove = newButton(tr("Re&move"), u"remove%1Button"_s.arg(named));
-    m_remove->setEnabled(false);
+    QPushButton *addButton =
+        newButton(texts.addButtonText, u"add%1Button"_s.arg(capitalizedId), u"add"_s);
+    addButton->setAccessibleName(texts.addButtonAccessibleName);
+    m_removeButton = newButton(tr("Re&move"), u"remove%1Button"_s.arg(capitalizedId));
+    m_removeButton->setEnabled(false);
     auto *buttons = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
-    buttons->addWidget(add);
-    buttons->addWidget(m_remove);
+    buttons->addWidget(addButton);
+    buttons->addWidget(m_removeButton);
     buttons->addStretch();
     layout->addLayout(buttons);
     setFocusProxy(m_list);
-    setFocusPolicy(Qt::StrongFocus); // its place in the order of Tab is that of the list
-    connect(add, &QPushButton::clicked, this, &PathList::addRequested);
-    connect(m_remove, &QPushButton::clicked, this, &PathList::removeSelected);
+    setFocusPolicy(Qt::StrongFocus); // Lets setTabOrder() on this widget position the list.
+    connect(addButton, &QPushButton::clicked, this, &PathList::addRequested);
+    connect(m_removeButton, &QPushButton::clicked, this, &PathList::removeSelected);
     connect(m_list, &QListWidget::itemSelectionChanged, this,
-            [this] { m_remove->setEnabled(!m_list->selectedItems().isEmpty()); });
-    auto *del = new QShortcut(QKeySequence::Delete, m_list);
-    del->setContext(Qt::WidgetShortcut);
-    connect(del, &QShortcut::activated, this, &PathList::removeSelected);
+            [this] { m_removeButton->setEnabled(!m_list->selectedItems().isEmpty()); });
+    auto *deleteShortcut = new QShortcut(QKeySequence::Delete, m_list);
+    deleteShortcut->setContext(Qt::WidgetShortcut);
+    connect(deleteShortcut, &QShortcut::activated, this, &PathList::removeSelected);
 }
 
 QStringList PathList::paths() const
@@ -73,7 +74,7 @@ void PathList::setPaths(const QStringList &paths)
         if (!m_iconName.isEmpty())
             item->setIcon(icon(m_iconName));
         item->setToolTip(path);
-        item->setSizeHint({0, Grid(this).g(kRowHeight)});
+        item->setSizeHint({0, Grid(this).g(kRowHeightLines)});
     }
 }
 
@@ -83,7 +84,7 @@ void PathList::removeSelected()
     if (selected.isEmpty())
         return;
     qDeleteAll(selected);
-    m_remove->setEnabled(!m_list->selectedItems().isEmpty());
+    m_removeButton->setEnabled(!m_list->selectedItems().isEmpty());
     emit removed(paths());
 }
 

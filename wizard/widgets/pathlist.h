@@ -8,38 +8,43 @@ class QPushButton;
 
 namespace das {
 
-/// What is said of a PathList.
+/// The texts and the icon of a PathList.
 struct PathListTexts {
-    QString name;         ///< accessible name
-    QString add;          ///< text of the button that adds
-    QString addName = {}; ///< its accessible name, where that is more
+    /// The name that screen readers announce for the list.
+    QString accessibleName;
+    QString addButtonText;
+    /// The name that screen readers announce for the add button. If empty, they read its text.
+    QString addButtonAccessibleName = {};
     QString help = {};
-    QString iconName = {}; ///< before each path
+    /// The name of the icon shown before each path. If empty, there is no icon.
+    QString iconName = {};
 };
 
-/// Files or folders, with buttons to add and to remove; Del removes, too. What has the focus is the
-/// list, "homesList"; its buttons are "addHomeButton" and "removeHomeButton" for the id "home".
+/// A list of files or folders with buttons to add and remove entries. The Delete key also removes
+/// the selected entries.
 class PathList : public QWidget {
     Q_OBJECT
 
 public:
-    /// As high as `rows`; more scroll.
-    PathList(const QString &id, int rows, const PathListTexts &texts, QWidget *parent = nullptr);
+    /// Creates a list that is `visibleRows` tall. `id` determines the object names: "home" yields
+    /// "homesList", "addHomeButton" and "removeHomeButton".
+    PathList(const QString &id, int visibleRows, const PathListTexts &texts,
+             QWidget *parent = nullptr);
 
     QStringList paths() const;
     void setPaths(const QStringList &paths);
 
 signals:
     void addRequested();
-    /// The user took some out; these are left.
-    void removed(const QStringList &left);
+    /// Emitted after the user has removed entries from the list.
+    void removed(const QStringList &remainingPaths);
 
 private:
     void removeSelected();
 
     QString m_iconName;
     QListWidget *m_list;
-    QPushButton *m_remove;
+    QPushButton *m_removeButton;
 };
 
 } // namespace das

@@ -11,26 +11,27 @@
 
 namespace das {
 
-void shareColumns(QTableView &table, const std::function<int(int)> &wantedWidth)
+void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidth)
 {
     QHeaderView *header = table.horizontalHeader();
     header->setSectionResizeMode(QHeaderView::Fixed);
-    QList<std::pair<int, int>> columns; // width and column
-    int spare = table.viewport()->width();
+    QList<std::pair<int, int>> columns; // Each pair holds a width and a column index.
+    int spareWidth = table.viewport()->width();
     for (int column = 0; column < header->count(); ++column) {
         if (header->isSectionHidden(column))
             continue;
-        const int wanted = std::max(wantedWidth(column), header->sectionSizeHint(column));
-        columns.append({wanted, column});
-        spare -= wanted;
+        const int neededWidth = std::max(preferredWidth(column), header->sectionSizeHint(column));
+        columns.append({neededWidth, column});
+        spareWidth -= neededWidth;
     }
     const auto count = static_cast<int>(columns.size());
-    for (; spare < 0 && count > 0; ++spare)
+    for (; spareWidth < 0 && count > 0; ++spareWidth)
         --std::ranges::max_element(columns)->first;
-    for (int left = count; const auto &[width, column] : std::as_const(columns)) {
-        const int share = spare / left--; // the last one takes what is left of a pixel
-        header->resizeSection(column, width + share);
-        spare -= share;
+    for (int remainingColumns = count; const auto &[width, column] : std::as_const(columns)) {
+        // Dividing by the remaining count ensures that no pixel is lost to rounding.
+        const int extraWidth = spareWidth / remainingColumns--;
+        header->resizeSection(column, width + extraWidth);
+        spareWidth -= extraWidth;
     }
 }
 
@@ -54,7 +55,7 @@ PlanTable::PlanTable(const QString &objectName, QWidget *parent) : QTableView(pa
     horizontalHeader()->setStretchLastSection(true);
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setSectionsClickable(false);
-    applyGrid();
+    updateMetrics();
     followItemViewPalette(*this);
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty())
@@ -71,13 +72,13 @@ void PlanTable::setModel(QAbstractItemModel *model)
     }
 }
 
-void PlanTable::shareWidth()
+void PlanTable::fitColumnsToWidth()
 {
-    m_sharesWidth = true;
-    shareColumns(*this, [this](int column) { return sizeHintForColumn(column); });
+    m_fitsColumnsToWidth = true;
+    distributeColumnWidths(*this, [this](int column) { return sizeHintForColumn(column); });
 }
 
-void PlanTable::setHeightByRows(int minimum, int maximum)
+void PlanTable::setVisibleRowRange(int minimum, int maximum)
 {
     m_minimumRows = minimum;
     m_maximumRows = maximum;
@@ -88,20 +89,20 @@ void PlanTable::setHeightByRows(int minimum, int maximum)
 QSize PlanTable::sizeHint() const
 {
     const int rows = model() == nullptr ? 0 : model()->rowCount();
-    const int shown = std::clamp(rows, m_minimumRows, std::max(m_minimumRows, m_maximumRows));
-    return {QTableView::sizeHint().width(), heightOf(shown)};
+    const int visibleRows = std::clamp(rows, m_minimumRows, std::max(m_minimumRows, m_maximumRows));
+    return {QTableView::sizeHint().width(), heightForRows(visibleRows)};
 }
 
 QSize PlanTable::minimumSizeHint() const
 {
-    return {Grid(this).x(30), heightOf(m_minimumRows)};
+    return {Grid(this).x(30), heightForRows(m_minimumRows)};
 }
 
 int PlanTable::sizeHintForColumn(int column) const
 {
     const Grid grid(this);
     return std::max(QTableView::sizeHintForColumn(column) + grid.g(1),
-                    grid.x(m_leastWidths.value(column, 0)));
+                    grid.x(m_minimumColumnWidths.value(column, 0)));
 }
 
 void PlanTable::keyPressEvent(QKeyEvent *event)
@@ -133,40 +134,41 @@ void PlanTable::changeEvent(QEvent *event)
 {
     QTableView::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
-        applyGrid();
+        updateMetrics();
 }
 
 void PlanTable::resizeEvent(QResizeEvent *event)
 {
     QTableView::resizeEvent(event);
-    if (m_sharesWidth)
-        shareWidth();
+    if (m_fitsColumnsToWidth)
+        fitColumnsToWidth();
 }
 
-int PlanTable::heightOf(int rows) const
+int PlanTable::heightForRows(int rows) const
 {
-    const int row = verticalHeader()->defaultSectionSize();
-    return horizontalHeader()->height() + rows * row + 2 * frameWidth();
+    const int rowHeight = verticalHeader()->defaultSectionSize();
+    return horizontalHeader()->height() + rows * rowHeight + 2 * frameWidth();
 }
 
-void PlanTable::applyGrid()
+void PlanTable::updateMetrics()
 {
-    const int row = Grid(this).g(5.0 / 3);
-    verticalHeader()->setMinimumSectionSize(row);
-    verticalHeader()->setDefaultSectionSize(row);
-    horizontalHeader()->setFixedHeight(row);
+    const int rowHeight = Grid(this).g(5.0 / 3);
+    verticalHeader()->setMinimumSectionSize(rowHeight);
+    verticalHeader()->setDefaultSectionSize(rowHeight);
+    horizontalHeader()->setFixedHeight(rowHeight);
 }
 
-PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
-                   const QString &accessibleName, const QList<qreal> &leastWidths, int wideColumn)
+PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
+                            const QString &accessibleName, const QList<qreal> &minimumWidths,
+                            int stretchColumn)
 {
     auto *table = new PlanTable(objectName);
     table->setAccessibleName(accessibleName);
     table->setModel(model);
     table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    table->setLeastWidths(leastWidths);
+    table->setMinimumColumnWidths(minimumWidths);
     table->horizontalHeader()->setStretchLastSection(false);
-    table->horizontalHeader()->setSectionResizeMode(wideColumn, QHeaderView::Stretch);
+    table->horizontalHeader()->setSectionResizeMode(stretchColumn, QHeaderView::Stretch);
     return table;
 }
 

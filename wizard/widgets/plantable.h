@@ -7,55 +7,62 @@
 
 namespace das {
 
-/// Gives each column what it needs and a part of what is left, so that there is never a bar at the
-/// bottom. Where there is too little, the widest give way.
-void shareColumns(QTableView &table, const std::function<int(int)> &wantedWidth);
+/// Resizes the visible columns to fill the viewport exactly, so that no horizontal scroll bar is
+/// needed. `preferredWidth` maps a column index to a width in pixels. Spare width is shared
+/// equally; if width is lacking, the widest columns shrink first.
+void distributeColumnWidths(QTableView &table, const std::function<int(int)> &preferredWidth);
 
-/// A table of the wizard: rows of one height, no grid, Tab leaves it, and a column is as wide as
-/// its content but not narrower than it was told; the last one takes the rest.
+/// The standard table of the wizard, with uniform row heights and no grid lines. The Tab key leaves
+/// the table. By default, columns fit their content and the last column takes the remaining width.
 class PlanTable : public QTableView {
     Q_OBJECT
 
 public:
     explicit PlanTable(const QString &objectName, QWidget *parent = nullptr);
 
-    /// Columns with icons get a StateDelegate.
+    /// Sets the model and installs a StateDelegate for each column that has state icons.
     void setModel(QAbstractItemModel *model) override;
 
-    /// The least widths of the columns, in x.
-    void setLeastWidths(const QList<qreal> &widths) { m_leastWidths = widths; }
-    /// shareColumns(), by their content. To be called whenever that changes.
-    void shareWidth();
-    /// Makes the table as high as its rows, within these bounds: for a table inside a form.
-    void setHeightByRows(int minimum, int maximum);
+    /// Sets the minimum width of each column, in character widths.
+    void setMinimumColumnWidths(const QList<qreal> &widths) { m_minimumColumnWidths = widths; }
+    /// Distributes the table's width among the columns according to their content, now and after
+    /// each resize. Call it again whenever the content changes.
+    void fitColumnsToWidth();
+    /// Makes the table as tall as its rows, but between `minimum` and `maximum` rows. Use it for a
+    /// table inside a form.
+    void setVisibleRowRange(int minimum, int maximum);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 signals:
-    void removeRequested(); ///< Del
-    void chooseRequested(); ///< Space
+    /// Emitted when the user presses Delete while no cell is being edited.
+    void removeRequested();
+    /// Emitted when the user presses Space on a cell that is not editable.
+    void chooseRequested();
 
 protected:
     int sizeHintForColumn(int column) const override;
     void keyPressEvent(QKeyEvent *event) override;
-    /// Enter goes on with the cell below, as in a spreadsheet.
+    /// Moves to the cell below when the user commits an edit with Enter, as in a spreadsheet.
     void closeEditor(QWidget *editor, QAbstractItemDelegate::EndEditHint hint) override;
     void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    int heightOf(int rows) const;
-    void applyGrid();
+    int heightForRows(int rows) const;
+    void updateMetrics();
 
-    QList<qreal> m_leastWidths;
-    bool m_sharesWidth = false;
+    QList<qreal> m_minimumColumnWidths;
+    bool m_fitsColumnsToWidth = false;
     int m_minimumRows = 2;
-    int m_maximumRows = 0; ///< 0: the least, and what a layout adds
+    int m_maximumRows = 0; ///< If 0, the size hint is m_minimumRows and a layout may add height.
 };
 
-/// A table that is only looked at and chosen from; `wideColumn` takes what the others leave.
-PlanTable *newList(QAbstractItemModel *model, const QString &objectName,
-                   const QString &accessibleName, const QList<qreal> &leastWidths, int wideColumn);
+/// Creates a table whose rows can be selected but not edited. `minimumWidths` are in character
+/// widths, and `stretchColumn` takes the remaining width.
+PlanTable *newReadOnlyTable(QAbstractItemModel *model, const QString &objectName,
+                            const QString &accessibleName, const QList<qreal> &minimumWidths,
+                            int stretchColumn);
 
 } // namespace das

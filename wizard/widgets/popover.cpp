@@ -14,11 +14,11 @@ namespace {
 
 constexpr int kShadowRings = 9;
 
-QList<QWidget *> tabStops(const QWidget *inside)
+QList<QWidget *> reachableTabStops(const QWidget *container)
 {
-    QList<QWidget *> stops = tabStopsIn(*inside);
-    stops.removeIf([inside](const QWidget *stop) {
-        return !stop->isVisibleTo(inside) || !stop->isEnabled() || stop->focusProxy() != nullptr;
+    QList<QWidget *> stops = tabStopsIn(*container);
+    stops.removeIf([container](const QWidget *stop) {
+        return !stop->isVisibleTo(container) || !stop->isEnabled() || stop->focusProxy() != nullptr;
     });
     return stops;
 }
@@ -36,7 +36,7 @@ Popover::Popover(QWidget *host) : QFrame(host), m_content(new QWidget)
     m_content->setContentsMargins(grid.g(), grid.g(3.0 / 4), grid.g(), grid.g(3.0 / 4));
 }
 
-QVBoxLayout *Popover::addColumn(const QString &title)
+QVBoxLayout *Popover::createTitledLayout(const QString &title)
 {
     setAccessibleName(title);
     auto *column = newLayout<QVBoxLayout>(m_content);
@@ -48,32 +48,36 @@ void Popover::openAt(QWidget *anchor, int width)
 {
     m_previousFocus = QApplication::focusWidget();
     const QWidget *host = parentWidget();
-    const int wide = std::min(width + 2 * kShadowRings, host->width());
-    setFixedWidth(wide);
-    const int wanted =
-        layout()->hasHeightForWidth() ? layout()->totalHeightForWidth(wide) : sizeHint().height();
-    const int tall = std::min(wanted, host->height());
-    resize(wide, tall);
-    const QPoint below = anchor->mapTo(host, QPoint(0, anchor->height()));
-    const int top =
-        below.y() + tall <= host->height() ? below.y() : below.y() - anchor->height() - tall;
-    move(std::clamp(below.x() - kShadowRings, 0, host->width() - wide), std::max(0, top));
+    const int outerWidth = std::min(width + 2 * kShadowRings, host->width());
+    setFixedWidth(outerWidth);
+    const int preferredHeight = layout()->hasHeightForWidth()
+                                    ? layout()->totalHeightForWidth(outerWidth)
+                                    : sizeHint().height();
+    const int outerHeight = std::min(preferredHeight, host->height());
+    resize(outerWidth, outerHeight);
+    const QPoint anchorBottom = anchor->mapTo(host, QPoint(0, anchor->height()));
+    const int top = anchorBottom.y() + outerHeight <= host->height()
+                        ? anchorBottom.y()
+                        : anchorBottom.y() - anchor->height() - outerHeight;
+    move(std::clamp(anchorBottom.x() - kShadowRings, 0, host->width() - outerWidth),
+         std::max(0, top));
     show();
     raise();
-    const QList<QWidget *> stops = tabStops(this);
+    const QList<QWidget *> stops = reachableTabStops(this);
     if (!stops.isEmpty())
         stops.first()->setFocus(Qt::PopupFocusReason);
 }
 
-void Popover::grow()
+void Popover::growToFitContent()
 {
     if (isHidden())
         return;
     m_content->layout()->invalidate();
     layout()->invalidate();
-    const int room = parentWidget()->height();
-    const int tall = std::min(std::max(height(), layout()->totalHeightForWidth(width())), room);
-    setGeometry(x(), std::min(y(), room - tall), width(), tall);
+    const int hostHeight = parentWidget()->height();
+    const int outerHeight =
+        std::min(std::max(height(), layout()->totalHeightForWidth(width())), hostHeight);
+    setGeometry(x(), std::min(y(), hostHeight - outerHeight), width(), outerHeight);
 }
 
 void Popover::closeAndReturnFocus()
@@ -88,13 +92,13 @@ void Popover::closeAndReturnFocus()
 
 bool Popover::focusNextPrevChild(bool next)
 {
-    const QList<QWidget *> stops = tabStops(this);
+    const QList<QWidget *> stops = reachableTabStops(this);
     if (stops.isEmpty())
         return false;
-    const qsizetype at = stops.indexOf(QApplication::focusWidget());
+    const qsizetype currentIndex = stops.indexOf(QApplication::focusWidget());
     const qsizetype count = stops.size();
-    const qsizetype to = (at + (next ? 1 : count - 1)) % count;
-    stops[to]->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
+    const qsizetype nextIndex = (currentIndex + (next ? 1 : count - 1)) % count;
+    stops[nextIndex]->setFocus(next ? Qt::TabFocusReason : Qt::BacktabFocusReason);
     return true;
 }
 
@@ -104,7 +108,7 @@ void Popover::keyPressEvent(QKeyEvent *event)
         return closeAndReturnFocus();
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
         return QFrame::keyPressEvent(event);
-    // It is not the window's Next.
+    // Consume the Enter key here, so that it does not trigger the wizard's Next button.
     if (auto *button = qobject_cast<QPushButton *>(QApplication::focusWidget()))
         button->click();
     else

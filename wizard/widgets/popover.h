@@ -7,30 +7,32 @@ class QVBoxLayout;
 
 namespace das {
 
-/// A raised frame inside the window that survives a click elsewhere. It takes the focus, Tab stays
-/// in it, Escape closes it and gives the focus back.
+/// A floating panel inside the window that, unlike a popup, stays open when the user clicks
+/// elsewhere. Tab cycles through its widgets, and Escape closes it and restores the previous focus.
 class Popover : public QFrame {
     Q_OBJECT
 
 public:
-    /// `host`: the page or window that it floats over.
+    /// Creates a hidden popover that floats over `host`, which is a page or the window.
     explicit Popover(QWidget *host);
 
-    /// Opens under (or, where there is no room, above) `anchor`, at most as wide as the host.
+    /// Opens the popover below `anchor`, or above it if there is no room below. `width` is in
+    /// pixels and is limited to the width of the host widget.
     void openAt(QWidget *anchor, int width);
     void closeAndReturnFocus();
-    /// Where the content goes; the shadow is outside of it.
+    /// Returns the widget that holds the popover's content, inside the drop shadow.
     QWidget *content() const { return m_content; }
-    /// Fills content() with a column below `title`, which is also what readers are told.
-    QVBoxLayout *addColumn(const QString &title);
+    /// Gives content() a vertical layout that starts with the heading `title`, and returns the
+    /// layout. The title also becomes the popover's accessible name.
+    QVBoxLayout *createTitledLayout(const QString &title);
 
 signals:
     void closed();
 
 protected:
-    /// Makes room for content that has become higher, within the host.
-    void grow();
-    /// Enter, but on a button, which it presses.
+    /// Increases the popover's height after its content has grown, up to the host widget's height.
+    void growToFitContent();
+    /// Called when the user presses Enter, unless a push button has the focus.
     virtual void accept() {}
     bool focusNextPrevChild(bool next) override;
     void keyPressEvent(QKeyEvent *event) override;

@@ -16,11 +16,12 @@ namespace das {
 
 namespace {
 
-constexpr qreal kWidth = 84;
-constexpr qreal kHeight = 26;
+constexpr qreal kViewerWidthChars = 84;
+constexpr qreal kViewerHeightLines = 26;
 
-/// Shows the pages of the guide: Qt's Markdown has no anchors, and the pictures are wide.
-class Reader : public QTextBrowser {
+/// A text browser for the user's guide. It scales images to the viewport's width and implements
+/// links to headings, which Qt's Markdown support lacks.
+class GuideBrowser : public QTextBrowser {
 public:
     QVariant loadResource(int type, const QUrl &name) override
     {
@@ -40,7 +41,8 @@ protected:
             if (block.blockFormat().headingLevel() == 0 ||
                 block.text().toLower().replace(u' ', u'-') != name.fragment())
                 continue;
-            moveCursor(QTextCursor::End); // so that the heading comes to the top
+            // Scroll to the end first, so that the heading ends up at the top of the viewport.
+            moveCursor(QTextCursor::End);
             setTextCursor(QTextCursor(block));
         }
     }
@@ -48,27 +50,27 @@ protected:
 
 } // namespace
 
-QTextBrowser *openReader(QWidget *window, const QString &title)
+QTextBrowser *openTextViewer(QWidget *window, const QString &title)
 {
     auto *dialog = new QDialog(window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(title);
     auto *layout = new QVBoxLayout(dialog);
-    auto *view = new Reader;
+    auto *view = new GuideBrowser;
     view->setOpenExternalLinks(true);
     view->setObjectName(u"helpText"_s);
     view->setAccessibleName(title);
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    QPushButton *back = buttons->addButton(
+    QPushButton *backButton = buttons->addButton(
         QCoreApplication::translate("das::WizardFooter", "&Back"), QDialogButtonBox::ActionRole);
-    back->hide();
-    QObject::connect(back, &QPushButton::clicked, view, &QTextBrowser::backward);
-    QObject::connect(view, &QTextBrowser::backwardAvailable, back, &QWidget::setVisible);
+    backButton->hide();
+    QObject::connect(backButton, &QPushButton::clicked, view, &QTextBrowser::backward);
+    QObject::connect(view, &QTextBrowser::backwardAvailable, backButton, &QWidget::setVisible);
     layout->addWidget(view);
     layout->addWidget(buttons);
     const Grid grid(dialog);
-    dialog->resize(grid.x(kWidth), grid.g(kHeight));
+    dialog->resize(grid.x(kViewerWidthChars), grid.g(kViewerHeightLines));
     dialog->open();
     return view;
 }

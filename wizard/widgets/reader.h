@@ -7,7 +7,8 @@ class QWidget;
 
 namespace das {
 
-/// Opens a window over `window` with a text to read; the caller fills it in.
-QTextBrowser *openReader(QWidget *window, const QString &title);
+/// Opens a dialog over `window` and returns its empty text browser for the caller to fill. The
+/// dialog deletes itself when it is closed.
+QTextBrowser *openTextViewer(QWidget *window, const QString &title);
 
 } // namespace das

@@ -5,55 +5,57 @@
 
 namespace das {
 
-RememberCheck::RememberCheck(PlanSession &session, const QString &password,
+RememberCheck::RememberCheck(PlanSession &session, const QString &passwordName,
                              const QString &objectName, QWidget *parent)
     : QCheckBox(tr("Save in &keyring"), parent),
-      m_remembered(RememberedPasswords::of(session)),
-      m_password(password)
+      m_rememberedPasswords(RememberedPasswords::of(session)),
+      m_passwordName(passwordName)
 {
     setObjectName(objectName);
     setHelp(*this, tr("Saved for this user and server."));
     connect(this, &QCheckBox::clicked, this, [this](bool on) {
         if (on)
-            m_remembered.remember(m_password);
+            m_rememberedPasswords.remember(m_passwordName);
         else
-            m_remembered.forget(m_password);
+            m_rememberedPasswords.forget(m_passwordName);
     });
-    connect(&m_remembered, &RememberedPasswords::changed, this, &RememberCheck::load);
+    connect(&m_rememberedPasswords, &RememberedPasswords::changed, this, &RememberCheck::load);
     load();
 }
 
-void RememberCheck::setPassword(const QString &name)
+void RememberCheck::setPasswordName(const QString &name)
 {
-    m_password = name;
+    m_passwordName = name;
     load();
 }
 
 QString RememberCheck::explanation() const
 {
-    if (m_remembered.isRefused(m_password))
+    if (m_rememberedPasswords.isRefused(m_passwordName))
         return tr("The keyring is locked or unavailable. The password was not saved.");
-    return m_remembered.isRemembered(m_password)
+    return m_rememberedPasswords.isRemembered(m_passwordName)
                ? tr("The password is saved in the keyring, not in the plan.")
                : tr("The password is not saved.");
 }
 
 void RememberCheck::load()
 {
-    setVisible(m_remembered.isRingThere());
-    setEnabled(m_remembered.canRemember(m_password));
-    setChecked(m_remembered.isRemembered(m_password));
+    setVisible(m_rememberedPasswords.isRingThere());
+    setEnabled(m_rememberedPasswords.canRemember(m_passwordName));
+    setChecked(m_rememberedPasswords.isRemembered(m_passwordName));
     emit changed();
 }
 
-void addRememberCheck(FormRow &row, PlanSession &session, const QString &password,
+void addRememberCheck(FormRow &row, PlanSession &session, const QString &passwordName,
                       const QString &objectName)
 {
-    auto *check = new RememberCheck(session, password, objectName, &row);
-    row.addBelow(check);
-    const auto explain = [&row, check] { row.setExplanation(check->explanation()); };
-    QObject::connect(check, &RememberCheck::changed, &row, explain);
-    explain();
+    auto *checkBox = new RememberCheck(session, passwordName, objectName, &row);
+    row.addWidgetBelow(checkBox);
+    const auto updateExplanation = [&row, checkBox] {
+        row.setExplanation(checkBox->explanation());
+    };
+    QObject::connect(checkBox, &RememberCheck::changed, &row, updateExplanation);
+    updateExplanation();
 }
 
 } // namespace das

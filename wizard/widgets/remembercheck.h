@@ -8,18 +8,18 @@ namespace das {
 
 class FormRow;
 
-/// Keeps a password of the session in the desktop's keyring, and deletes it there. Visible where a
-/// ring answers; checked as long as the ring has the password of the plan's account.
+/// A check box that saves a password of the session in the desktop's keyring or deletes it there.
+/// It is visible only if a keyring is available, and checked while the keyring holds the password.
 class RememberCheck : public QCheckBox {
     Q_OBJECT
 
 public:
-    RememberCheck(PlanSession &session, const QString &password, const QString &objectName,
+    RememberCheck(PlanSession &session, const QString &passwordName, const QString &objectName,
                   QWidget *parent);
 
-    /// Another password than before, by its name (plan/secrets.h).
-    void setPassword(const QString &name);
-    /// Where the password is kept now, in one sentence.
+    /// Switches the check box to the secret called `name` (see plan/secrets.h).
+    void setPasswordName(const QString &name);
+    /// Returns a message for the user that states whether the password is saved in the keyring.
     QString explanation() const;
 
 signals:
@@ -28,12 +28,13 @@ signals:
 private:
     void load();
 
-    RememberedPasswords &m_remembered;
-    QString m_password;
+    RememberedPasswords &m_rememberedPasswords;
+    QString m_passwordName;
 };
 
-/// Adds the box to the row of a password field, and says below it where the password is kept.
-void addRememberCheck(FormRow &row, PlanSession &session, const QString &password,
+/// Adds a RememberCheck below the password field in `row`, and keeps the row's explanation up to
+/// date with whether the password is saved.
+void addRememberCheck(FormRow &row, PlanSession &session, const QString &passwordName,
                       const QString &objectName);
 
 } // namespace das

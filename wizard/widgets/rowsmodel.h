@@ -10,23 +10,29 @@
 
 namespace das {
 
-/// A column of a RowsModel.
+/// Describes one column of a RowsModel.
 template <typename Row>
 struct RowColumn {
-    /// May be a member of the row.
-    using Cell = std::function<QString(const Row &)>;
+    /// Returns a string for a row. A pointer to a QString member of Row also works.
+    using CellGetter = std::function<QString(const Row &)>;
 
     QString title;
-    Cell text{};
-    Cell icon{}; ///< of a state before the text: "running"
-    Cell toolTip{};
-    QString help = {};       ///< as setHelp() has it
-    bool isEditable = false; ///< then it has a help
-    bool isNumber = false;   ///< stands at the end of its cell
+    CellGetter text{};
+    /// Returns the name of the state icon shown before the text, such as "running". Optional.
+    CellGetter icon{};
+    CellGetter toolTip{};
+    /// The help text for the column header; see setHelp().
+    QString help = {};
+    /// Whether the cells can be edited. An editable column must have a help text.
+    bool isEditable = false;
+    /// Whether the column is right-aligned, as is usual for numbers.
+    bool isNumber = false;
 };
 
-/// A table of values that are made anew whenever the plan changes. Rows keep their place, so that
-/// a selection and an open editor outlive a change. `Row` needs operator==.
+/// A table model over a list of values that the owner replaces as a whole with setRows().
+///
+/// Rows are updated in place instead of resetting the model, so that the selection and an open
+/// editor survive the update. `Row` must provide operator==.
 template <typename Row>
 class RowsModel : public QAbstractTableModel {
 public:
@@ -51,12 +57,14 @@ public:
         const RowColumn<Row> &column = m_columns[index.column()];
         if (role == Qt::TextAlignmentRole)
             return alignmentOf(column);
-        const auto read = [&](const auto &of) { return of ? of(m_rows[index.row()]) : QVariant(); };
+        const auto readCell = [&](const auto &getter) {
+            return getter ? getter(m_rows[index.row()]) : QVariant();
+        };
         if (role == StateDelegate::IconRole)
-            return read(column.icon);
+            return readCell(column.icon);
         if (role == Qt::ToolTipRole)
-            return read(column.toolTip);
-        return role == Qt::DisplayRole || role == Qt::EditRole ? read(column.text) : QVariant();
+            return readCell(column.toolTip);
+        return role == Qt::DisplayRole || role == Qt::EditRole ? readCell(column.text) : QVariant();
     }
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override
     {

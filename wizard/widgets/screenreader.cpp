@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// Qt has no event for announcements before 6.8. A notification that shows is read by screen
-/// readers of Linux, an alert by those of other systems.
+/// Sends announcements to screen readers, for which Qt has no event before version 6.8. Screen
+/// readers on Linux read a notification when it is shown; those on other systems read an alert.
 class Announcer : public QWidget {
     Q_OBJECT
 
@@ -22,53 +22,53 @@ public:
         setAttribute(Qt::WA_TransparentForMouseEvents);
         lower();
         show();
-        m_delay.setSingleShot(true);
-        connect(&m_delay, &QTimer::timeout, this, &Announcer::speak);
+        m_batchTimer.setSingleShot(true);
+        connect(&m_batchTimer, &QTimer::timeout, this, &Announcer::sendAnnouncement);
     }
 
-    /// What comes at once is said as one.
-    void say(const QString &text)
+    /// Queues `text`. Texts queued during one pass of the event loop form a single announcement.
+    void enqueue(const QString &text)
     {
-        m_texts.append(text);
-        m_delay.start();
+        m_pendingTexts.append(text);
+        m_batchTimer.start();
     }
 
 private:
-    void speak()
+    void sendAnnouncement()
     {
-        setAccessibleName(m_texts.join(u'\n'));
-        m_texts.clear();
+        setAccessibleName(m_pendingTexts.join(u'\n'));
+        m_pendingTexts.clear();
         for (const QAccessible::Event kind : {QAccessible::ObjectShow, QAccessible::Alert}) {
             QAccessibleEvent event(this, kind);
             QAccessible::updateAccessibility(&event);
         }
     }
 
-    QTimer m_delay;
-    QStringList m_texts;
+    QTimer m_batchTimer;
+    QStringList m_pendingTexts;
 };
 
-/// A widget that draws all that it shows.
-class DrawnWidget : public QAccessibleWidget {
+/// The accessibility interface for a widget that paints all its content and exposes no children.
+class AccessibleCanvas : public QAccessibleWidget {
 public:
-    explicit DrawnWidget(QWidget *widget) : QAccessibleWidget(widget, QAccessible::Canvas) {}
+    explicit AccessibleCanvas(QWidget *widget) : QAccessibleWidget(widget, QAccessible::Canvas) {}
 
     int childCount() const override { return 0; }
     QAccessibleInterface *child(int /*index*/) const override { return nullptr; }
 };
 
-QAccessibleInterface *accessibleOf(const QString &className, QObject *object)
+QAccessibleInterface *createAccessibleInterface(const QString &className, QObject *object)
 {
     auto *widget = qobject_cast<QWidget *>(object);
     if (widget == nullptr)
         return nullptr;
     if (qobject_cast<Announcer *>(widget) != nullptr)
         return new QAccessibleWidget(widget, QAccessible::Notification);
-    // Qt's own reads behind the end of its list when it is asked for a scroll bar that has gone.
+    // Replace Qt's interface for QScrollArea, which does not handle hidden scroll bars safely.
     if (className == "QScrollArea"_L1)
         return new QAccessibleWidget(widget);
     if (className == "QGraphicsView"_L1)
-        return new DrawnWidget(widget);
+        return new AccessibleCanvas(widget);
     return nullptr;
 }
 
@@ -76,17 +76,17 @@ QAccessibleInterface *accessibleOf(const QString &className, QObject *object)
 
 void prepareForScreenReaders()
 {
-    QAccessible::installFactory(accessibleOf);
+    QAccessible::installFactory(createAccessibleInterface);
 }
 
-void announce(const QWidget &teller, const QString &text)
+void announce(const QWidget &source, const QString &text)
 {
-    if (!teller.isVisible() || text.isEmpty())
+    if (!source.isVisible() || text.isEmpty())
         return;
-    auto *announcer = teller.window()->findChild<Announcer *>({}, Qt::FindDirectChildrenOnly);
+    auto *announcer = source.window()->findChild<Announcer *>({}, Qt::FindDirectChildrenOnly);
     if (announcer == nullptr)
-        announcer = new Announcer(teller.window());
-    announcer->say(text);
+        announcer = new Announcer(source.window());
+    announcer->enqueue(text);
 }
 
 } // namespace das

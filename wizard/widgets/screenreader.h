@@ -6,10 +6,12 @@ class QWidget;
 
 namespace das {
 
-/// Makes up for what Qt 6.4 lacks; once for the program, before its first window.
+/// Installs the accessibility interfaces that work around gaps in Qt 6.4. Call it before the first
+/// window is shown.
 void prepareForScreenReaders();
 
-/// Has a screen reader say `text`, whatever has the focus. What is not on screen says nothing.
-void announce(const QWidget &teller, const QString &text);
+/// Makes screen readers announce `text`, regardless of which widget has the focus. Does nothing if
+/// `source` is not visible.
+void announce(const QWidget &source, const QString &text);
 
 } // namespace das

@@ -28,14 +28,14 @@ void SecondaryLabel::setSecondary(bool on)
 
 int SecondaryLabel::heightForWidth(int width) const
 {
-    const MeasuredContent now{text(), font(), contentsMargins()};
-    if (now != m_measured) {
-        m_measured = now;
-        m_heights.clear();
+    const MeasuredContent cacheKey{text(), font(), contentsMargins()};
+    if (cacheKey != m_heightCacheKey) {
+        m_heightCacheKey = cacheKey;
+        m_heightCache.clear();
     }
-    if (!m_heights.contains(width))
-        m_heights.insert(width, QLabel::heightForWidth(width));
-    return m_heights.value(width);
+    if (!m_heightCache.contains(width))
+        m_heightCache.insert(width, QLabel::heightForWidth(width));
+    return m_heightCache.value(width);
 }
 
 void SecondaryLabel::changeEvent(QEvent *event)
@@ -47,15 +47,16 @@ void SecondaryLabel::changeEvent(QEvent *event)
 
 void SecondaryLabel::applyColour()
 {
-    // Both roles: below a frame whose background role is Base a label draws in Text.
-    const QPalette desktop = QApplication::palette();
-    const QColor colour = m_isSecondary ? secondaryText(desktop) : desktop.color(QPalette::Text);
+    // Set both colour roles, because QLabel uses Text instead of WindowText on a Base background.
+    const QPalette applicationPalette = QApplication::palette();
+    const QColor colour = m_isSecondary ? secondaryText(applicationPalette)
+                                        : applicationPalette.color(QPalette::Text);
     if (palette().color(QPalette::WindowText) == colour)
         return;
-    QPalette own;
-    own.setColor(QPalette::WindowText, colour);
-    own.setColor(QPalette::Text, colour);
-    setPalette(own);
+    QPalette labelPalette;
+    labelPalette.setColor(QPalette::WindowText, colour);
+    labelPalette.setColor(QPalette::Text, colour);
+    setPalette(labelPalette);
 }
 
 } // namespace das

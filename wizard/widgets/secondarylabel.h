@@ -5,19 +5,20 @@
 
 namespace das {
 
-/// Explanations, hints, counts: a wrapped label in the secondary colour, which follows the palette.
+/// A word-wrapped label in the secondary text colour, for explanations, hints and counts. The
+/// colour follows palette changes.
 class SecondaryLabel : public QLabel {
     Q_OBJECT
 
 public:
     explicit SecondaryLabel(const QString &text = {}, QWidget *parent = nullptr);
 
-    /// Otherwise it has the colour of plain text.
+    /// Sets whether the label uses the secondary colour (the default) or the normal text colour.
     void setSecondary(bool on);
-    /// Size relative to the application's font: 0.9 for counts and durations.
+    /// Sets the font size relative to the application's font, such as 0.9 for counts and durations.
     void setScale(qreal scale);
 
-    /// Remembers what it said: layouts ask many times, and each answer breaks the text into lines.
+    /// Caches its results, because layouts call it often and each call wraps the whole text.
     int heightForWidth(int width) const override;
 
 protected:
@@ -36,8 +37,8 @@ private:
     };
 
     bool m_isSecondary = true;
-    mutable MeasuredContent m_measured;
-    mutable QHash<int, int> m_heights; ///< of what was measured, by width
+    mutable MeasuredContent m_heightCacheKey;
+    mutable QHash<int, int> m_heightCache; ///< The label's height, keyed by width.
 };
 
 } // namespace das

@@ -15,20 +15,20 @@ class SecondaryLabel;
 class StepList;
 class StepModel;
 
-/// What stands at the left of every page: the plan with its menu, undo and redo, the steps, and the
-/// counts of all issues.
+/// The panel at the side of the wizard's window. It shows the plan's name and menu, the undo and
+/// redo buttons, the list of steps and the issue counts.
 class SidePanel : public QWidget {
     Q_OBJECT
 
 public:
     SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, QWidget *parent = nullptr);
 
-    /// `state`: "Changed, not saved", "Saved 14:02".
-    void setPlan(const QString &name, const QString &state);
+    /// Shows the plan's name and its `saveState`, such as "Changed, not saved" or "Saved 14:02".
+    void setPlan(const QString &name, const QString &saveState);
     void setCounts(const IssueCounts &counts);
-    StepList *stepList() const { return m_list; }
-    QToolButton *issuesButton() const { return m_issues; }
-    /// In the order of the Tab key.
+    StepList *stepList() const { return m_stepList; }
+    QToolButton *issuesButton() const { return m_issuesButton; }
+    /// Returns the panel's focusable widgets in tab order.
     QList<QWidget *> tabStops() const;
 
 signals:
@@ -40,22 +40,22 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    QWidget *createTop(QUndoStack &undoStack, QMenu *planMenu);
-    QWidget *createBottom();
+    QWidget *createHeader(QUndoStack &undoStack, QMenu *planMenu);
+    QWidget *createFooter();
     void measureSteps();
     void applyWidth();
 
     StepModel &m_steps;
-    QToolButton *m_plan = nullptr;
-    QToolButton *m_undo = nullptr;
-    QToolButton *m_redo = nullptr;
-    SecondaryLabel *m_state = nullptr;
-    StepList *m_list;
+    QToolButton *m_planButton = nullptr;
+    QToolButton *m_undoButton = nullptr;
+    QToolButton *m_redoButton = nullptr;
+    SecondaryLabel *m_saveStateLabel = nullptr;
+    StepList *m_stepList;
     QList<QWidget *> m_countIcons;
-    QList<SecondaryLabel *> m_counts; ///< errors, warnings, hints
-    QWidget *m_bottom = nullptr;
-    int m_stepsWidth = 0; ///< that the widest title of a step asks for
-    QToolButton *m_issues = nullptr;
+    QList<SecondaryLabel *> m_countLabels; ///< The error, warning and hint counts, in this order.
+    QWidget *m_footer = nullptr;
+    int m_stepsWidth = 0; ///< The width in pixels that the longest step title needs.
+    QToolButton *m_issuesButton = nullptr;
 };
 
 } // namespace das

@@ -4,12 +4,13 @@
 
 namespace das {
 
-/// A state in a cell: its icon, of which "running" turns, and its words.
+/// Paints a cell as a state icon followed by text. The "running" icon is animated as a spinner.
 class StateDelegate : public QStyledItemDelegate {
     Q_OBJECT
 
 public:
-    /// The name of the icon; in the header, whether the column has icons.
+    /// The item data role for a cell's icon name. As header data, it is a bool that is true if the
+    /// column has icons.
     static constexpr int IconRole = Qt::UserRole;
 
     using QStyledItemDelegate::QStyledItemDelegate;

@@ -59,15 +59,15 @@ private:
     int m_angle = 0;
 };
 
-/// "running" turns around its middle, of which `widget` is updated.
-void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *widget,
-                 QIcon::Mode mode)
+/// Paints the icon `name`. The "running" icon is rotated, and `widget` is repainted to animate it.
+void paintIconOrSpinner(QPainter &painter, QRect rect, const QString &name, QWidget *widget,
+                        QIcon::Mode mode)
 {
     painter.save();
     if (name == "running"_L1) {
         painter.setRenderHint(QPainter::SmoothPixmapTransform);
         painter.translate(QRectF(rect).center());
-        painter.rotate(turningAngle(widget));
+        painter.rotate(spinnerAngle(widget));
         rect.moveTopLeft({-rect.width() / 2, -rect.height() / 2});
     }
     icon(name).paint(&painter, rect, Qt::AlignCenter, mode);
@@ -76,7 +76,7 @@ void paintTurned(QPainter &painter, QRect rect, const QString &name, QWidget *wi
 
 } // namespace
 
-int turningAngle(QWidget *widget)
+int spinnerAngle(QWidget *widget)
 {
     static SpinnerTimer timer;
     return timer.angle(widget);
@@ -85,7 +85,7 @@ int turningAngle(QWidget *widget)
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
                     const QAbstractItemView &view)
 {
-    paintTurned(painter, rect, iconName, view.viewport(), QIcon::Normal);
+    paintIconOrSpinner(painter, rect, iconName, view.viewport(), QIcon::Normal);
 }
 
 StateIcon::StateIcon(QString name, QWidget *parent) : QWidget(parent), m_name(std::move(name))
@@ -108,16 +108,16 @@ void StateIcon::setIconSize(int size)
     update();
 }
 
-void StateIcon::setBesideText(bool on)
+void StateIcon::setAlignedToFirstLine(bool on)
 {
-    m_isBesideText = on;
+    m_isAlignedToFirstLine = on;
     updateGeometry();
 }
 
 QSize StateIcon::sizeHint() const
 {
     const int size = m_size > 0 ? m_size : style()->pixelMetric(QStyle::PM_SmallIconSize);
-    const int topGap = m_isBesideText ? std::max(0, (Grid(this).g() - size + 1) / 2) : 0;
+    const int topGap = m_isAlignedToFirstLine ? std::max(0, (Grid(this).g() - size + 1) / 2) : 0;
     return {size, size + topGap};
 }
 
@@ -127,9 +127,9 @@ void StateIcon::paintEvent(QPaintEvent * /*event*/)
         return;
     QPainter painter(this);
     const QSize size = sizeHint();
-    const int side = size.width();
-    paintTurned(painter, {0, size.height() - side, side, side}, m_name, this,
-                isEnabled() ? QIcon::Normal : QIcon::Disabled);
+    const int iconSize = size.width();
+    paintIconOrSpinner(painter, {0, size.height() - iconSize, iconSize, iconSize}, m_name, this,
+                       isEnabled() ? QIcon::Normal : QIcon::Disabled);
 }
 
 } // namespace das

@@ -7,7 +7,8 @@ class QAbstractItemView;
 
 namespace das {
 
-/// An icon of resources/icons beside a text. "running" turns while it is visible.
+/// Shows an icon from resources/icons, usually beside a text. The "running" icon is animated as a
+/// spinner.
 class StateIcon : public QWidget {
     Q_OBJECT
 
@@ -16,10 +17,11 @@ public:
 
     void setIcon(const QString &name);
     const QString &iconName() const { return m_name; }
-    /// 16 unless told; in pixels.
+    /// Sets the icon size in pixels. The default is the style's small icon size, usually 16.
     void setIconSize(int size);
-    /// A line of text is higher than the icon: puts it in the middle of the first line beside it.
-    void setBesideText(bool on);
+    /// Sets whether a top margin centres the icon on the first line of adjacent text. On by
+    /// default.
+    void setAlignedToFirstLine(bool on);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -30,14 +32,15 @@ protected:
 private:
     QString m_name;
     int m_size = 0;
-    bool m_isBesideText = true;
+    bool m_isAlignedToFirstLine = true;
 };
 
-/// The angle of everything that turns, in degrees: one shared clock of 30 degrees every 100 ms.
-/// `widget` is updated at the next tick.
-int turningAngle(QWidget *widget);
+/// Returns the current rotation of all spinners in degrees, and schedules a repaint of `widget` for
+/// the next frame. Spinners turn by 30 degrees every 100 ms. Returns 0 if animations are disabled.
+int spinnerAngle(QWidget *widget);
 
-/// Draws the icon of a state in an item view; "running" turns, of which `view` is updated.
+/// Paints a state icon in an item view. For the "running" spinner, also schedules a repaint of
+/// `view`.
 void paintStateIcon(QPainter &painter, const QRect &rect, const QString &iconName,
                     const QAbstractItemView &view);
 

@@ -16,14 +16,14 @@ namespace das {
 
 namespace {
 
-/// The rectangles of a row, before mirroring.
+/// The rectangles of the parts of a step's row, before mirroring for right-to-left layouts.
 struct StepGeometry {
     explicit StepGeometry(const QRect &row)
     {
         const Grid grid(QApplication::font());
-        tint = row.adjusted(grid.g(1.0 / 3), 0, -grid.g(1.0 / 3), 0);
-        bar = QRect(tint.left(), tint.top() + tint.height() / 7, 3,
-                    tint.height() - 2 * (tint.height() / 7));
+        highlight = row.adjusted(grid.g(1.0 / 3), 0, -grid.g(1.0 / 3), 0);
+        currentMarker = QRect(highlight.left(), highlight.top() + highlight.height() / 7, 3,
+                              highlight.height() - 2 * (highlight.height() / 7));
         const int iconSize = 16;
         icon = QRect(row.left() + iconSize, row.top() + grid.g(1.0 / 6) + (grid.g() - iconSize) / 2,
                      iconSize, iconSize);
@@ -33,8 +33,8 @@ struct StepGeometry {
         summary.setHeight(Grid(scaled(QApplication::font(), 0.9)).g());
     }
 
-    QRect tint;
-    QRect bar;
+    QRect highlight;
+    QRect currentMarker;
     QRect icon;
     QRect title;
     QRect summary;
@@ -52,21 +52,21 @@ void paintHeading(QPainter *painter, const QStyleOptionViewItem &option, const Q
                       text);
 }
 
-/// The text without its last parts, where they do not fit: "1 connection not proved" of "1
-/// connection not proved, 1 warning".
-QString fitting(const QString &text, const QFont &font, int width)
+/// Drops comma-separated parts from the end of `text` until it fits into `width` pixels: "2 errors,
+/// 1 warning" becomes "2 errors". The first part is elided if it is still too wide.
+QString shortenedToFit(const QString &text, const QFont &font, int width)
 {
     const QFontMetrics metrics(font);
-    QString fit = text;
-    while (metrics.horizontalAdvance(fit) > width) {
-        if (!fit.contains(u", "_s))
-            return metrics.elidedText(fit, Qt::ElideRight, width);
-        fit.truncate(fit.lastIndexOf(u", "_s));
+    QString shortened = text;
+    while (metrics.horizontalAdvance(shortened) > width) {
+        if (!shortened.contains(u", "_s))
+            return metrics.elidedText(shortened, Qt::ElideRight, width);
+        shortened.truncate(shortened.lastIndexOf(u", "_s));
     }
-    return fit;
+    return shortened;
 }
 
-/// Paints a step: icon of its state, title, and its value in few words; headings as such.
+/// Paints a step with its state icon, title and summary, or a section heading.
 class StepDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -87,46 +87,49 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->restore();
         return;
     }
-    const StepGeometry at(option.rect);
+    const StepGeometry geometry(option.rect);
     const auto mirrored = [&option](const QRect &rect) {
         return QStyle::visualRect(option.direction, option.rect, rect);
     };
     const bool isCurrent = index.data(StepModel::CurrentRole).toBool();
     const bool isEnabled = index.flags().testFlag(Qt::ItemIsEnabled);
-    const bool hasKeyboard = option.state.testFlag(QStyle::State_HasFocus);
+    const bool isFocusedRow = option.state.testFlag(QStyle::State_HasFocus);
     const qreal radius = Grid(QApplication::font()).g(1.0 / 6);
     painter->setPen(Qt::NoPen);
     if (isCurrent || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
         painter->setBrush(isCurrent ? selectionTint(option.palette) : hoverTint(option.palette));
-        painter->drawRoundedRect(at.tint, radius, radius);
+        painter->drawRoundedRect(geometry.highlight, radius, radius);
     }
     const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
     if (isCurrent)
-        painter->fillRect(mirrored(at.bar), accent);
-    if (hasKeyboard && option.widget != nullptr && option.widget->hasFocus()) {
+        painter->fillRect(mirrored(geometry.currentMarker), accent);
+    if (isFocusedRow && option.widget != nullptr && option.widget->hasFocus()) {
         painter->setPen(QPen(accent, 2));
         painter->setBrush(Qt::NoBrush);
-        painter->drawRoundedRect(QRectF(at.tint).adjusted(1, 1, -1, -1), radius, radius);
+        painter->drawRoundedRect(QRectF(geometry.highlight).adjusted(1, 1, -1, -1), radius, radius);
     }
     const auto state = index.data(StepModel::StateRole).value<StepState>();
     const QString summary = index.data(StepModel::SummaryRole).toString();
-    const int drop = summary.isEmpty() ? at.summary.height() / 2 : 0; // a lone title is centred
+    // Centre the icon and the title vertically if there is no summary.
+    const int titleOffset = summary.isEmpty() ? geometry.summary.height() / 2 : 0;
     if (const auto *view = qobject_cast<const QAbstractItemView *>(option.widget))
-        paintStateIcon(*painter, mirrored(at.icon.translated(0, drop)), stepIconName(state), *view);
+        paintStateIcon(*painter, mirrored(geometry.icon.translated(0, titleOffset)),
+                       stepIconName(state), *view);
     const auto alignment = static_cast<int>(
         QStyle::visualAlignment(option.direction, Qt::AlignLeft | Qt::AlignVCenter));
     const auto drawLine = [&](const QRect &rect, const QFont &font, const QColor &colour,
                               const QString &text) {
         painter->setFont(font);
         painter->setPen(colour);
-        painter->drawText(mirrored(rect), alignment, inItsOrder(fitting(text, font, rect.width())));
+        painter->drawText(mirrored(rect), alignment,
+                          inItsOrder(shortenedToFit(text, font, rect.width())));
     };
     const QColor textColour = option.palette.color(QPalette::Active, QPalette::Text);
     const QColor secondary = secondaryText(option.palette, QPalette::Base);
-    drawLine(at.title.translated(0, drop),
+    drawLine(geometry.title.translated(0, titleOffset),
              scaled(QApplication::font(), 1, isCurrent ? QFont::DemiBold : QFont::Normal),
              isEnabled || isCurrent ? textColour : secondary, title);
-    drawLine(at.summary, scaled(QApplication::font(), 0.9), secondary, summary);
+    drawLine(geometry.summary, scaled(QApplication::font(), 0.9), secondary, summary);
     painter->restore();
 }
 
@@ -154,10 +157,10 @@ StepList::StepList(StepModel &model, QWidget *parent) : QListView(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setMouseTracking(true);
-    connect(this, &QListView::clicked, this, &StepList::choose);
+    connect(this, &QListView::clicked, this, &StepList::activateStep);
 }
 
-void StepList::choose(const QModelIndex &index)
+void StepList::activateStep(const QModelIndex &index)
 {
     if (index.flags().testFlag(Qt::ItemIsEnabled))
         emit stepChosen(index.data(StepModel::IdRole).toString());
@@ -167,7 +170,7 @@ void StepList::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
         return QListView::keyPressEvent(event);
-    choose(currentIndex());
+    activateStep(currentIndex());
     event->accept();
 }
 

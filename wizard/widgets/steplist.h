@@ -6,8 +6,8 @@ namespace das {
 
 class StepModel;
 
-/// The steps in the side panel. Moving with the keys does not change the page; Enter and a click
-/// do.
+/// The list of wizard steps in the side panel. A click or Enter switches to a step; the arrow keys
+/// only move the focus.
 class StepList : public QListView {
     Q_OBJECT
 
@@ -23,7 +23,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void choose(const QModelIndex &index);
+    void activateStep(const QModelIndex &index);
 };
 
 } // namespace das

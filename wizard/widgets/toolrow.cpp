@@ -8,12 +8,12 @@ namespace das {
 void ToolRow::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    for (QToolButton *tool : std::as_const(m_withWords))
-        tool->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    for (QToolButton *tool : std::as_const(m_withWords)) {
+    for (QToolButton *button : std::as_const(m_collapsibleButtons))
+        button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    for (QToolButton *button : std::as_const(m_collapsibleButtons)) {
         layout()->invalidate();
         if (layout()->sizeHint().width() > width())
-            tool->setToolButtonStyle(Qt::ToolButtonIconOnly);
+            button->setToolButtonStyle(Qt::ToolButtonIconOnly);
     }
 }
 

@@ -7,21 +7,25 @@ class QToolButton;
 
 namespace das {
 
-/// A row of tools. Where it is too narrow for all words, some tools show only their pictures.
+/// A row of tool buttons. If the row is too narrow, some buttons hide their text and show only
+/// their icon.
 class ToolRow : public QWidget {
     Q_OBJECT
 
 public:
     using QWidget::QWidget;
 
-    /// Those that have words; the first ones give them up first.
-    void setWithWords(const QList<QToolButton *> &tools) { m_withWords = tools; }
+    /// Sets the buttons that may hide their text, in the order in which they do so.
+    void setCollapsibleButtons(const QList<QToolButton *> &buttons)
+    {
+        m_collapsibleButtons = buttons;
+    }
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    QList<QToolButton *> m_withWords;
+    QList<QToolButton *> m_collapsibleButtons;
 };
 
 } // namespace das

@@ -16,7 +16,7 @@ WhyButton::WhyButton()
     setFocusPolicy(Qt::TabFocus);
     connect(this, &QToolButton::clicked, this, [this] {
         const ProductFact &fact = *factBehind(m_ruleId);
-        openReader(window(), fact.title)->setMarkdown(fact.text);
+        openTextViewer(window(), fact.title)->setMarkdown(fact.text);
     });
 }
 

@@ -4,14 +4,15 @@
 
 namespace das {
 
-/// "Why?" beside an issue: shows the fact behind its rule, and how that is known.
+/// The "Why?" button beside an issue. It shows the product fact behind the issue's rule, and the
+/// source of that fact.
 class WhyButton : public QToolButton {
     Q_OBJECT
 
 public:
     WhyButton();
 
-    /// Not to be seen where no fact is known.
+    /// Sets the rule to explain. The button is hidden if the rule has no documented fact.
     void setRule(const QString &ruleId);
 
 private:

@@ -14,12 +14,12 @@ WrappingRow::WrappingRow(qreal spacing, QWidget *parent) : QBoxLayout(LeftToRigh
 
 void WrappingRow::setGeometry(const QRect &rect)
 {
-    int needed = spacing() * (count() - 1);
+    int neededWidth = spacing() * (count() - 1);
     for (int i = 0; i < count(); ++i)
-        needed += itemAt(i)->minimumSize().width();
-    const Direction wanted = needed > rect.width() ? TopToBottom : LeftToRight;
-    if (wanted != direction())
-        setDirection(wanted);
+        neededWidth += itemAt(i)->minimumSize().width();
+    const Direction newDirection = neededWidth > rect.width() ? TopToBottom : LeftToRight;
+    if (newDirection != direction())
+        setDirection(newDirection);
     QBoxLayout::setGeometry(rect);
 }
 

@@ -4,10 +4,10 @@
 
 namespace das {
 
-/// Parts side by side, or one below the other where they have no room.
+/// A layout that places its items side by side, or stacks them vertically if they do not fit.
 class WrappingRow : public QBoxLayout {
 public:
-    /// `spacing`: in G, as newLayout() has it.
+    /// Creates a layout without margins. `spacing` is in line heights (see Grid).
     explicit WrappingRow(qreal spacing, QWidget *parent = nullptr);
 
     void setGeometry(const QRect &rect) override;

@@ -43,7 +43,7 @@ void AllIssues::toggle(QWidget *anchor)
         if (!issues.isEmpty())
             rows.append({.title = page->heading()});
         for (const Issue &issue : issues)
-            rows.append(rowOf(issue));
+            rows.append(toIssueRow(issue));
     }
     m_list->setRows(rows);
     m_list->selectFirst();

@@ -378,7 +378,7 @@ QList<QWidget *> SetupWizard::parts() const
 void SetupWizard::showHelp()
 {
     const PlanPage *page = currentPlanPage();
-    m_dialogs->showHelp(page->heading(), page->helpText(), helpOf(page->tabStops()));
+    m_dialogs->showHelp(page->heading(), page->helpText(), collectFieldHelp(page->tabStops()));
 }
 
 void SetupWizard::showAbout()
