@@ -66,9 +66,9 @@ private slots:
     void values_keep_their_order_from_right_to_left()
     {
         QFETCH(const QString, text);
-        QCOMPARE(inItsOrder(text), text);
+        QCOMPARE(withBidiIsolates(text), text);
         QApplication::setLayoutDirection(Qt::RightToLeft);
-        const QString drawn = inItsOrder(text);
+        const QString drawn = withBidiIsolates(text);
         QApplication::setLayoutDirection(Qt::LeftToRight);
         QTEST(QString(drawn).replace(QChar(0x2066), u'[').replace(QChar(0x2069), u']'), "drawn");
     }
@@ -164,10 +164,10 @@ private slots:
         QFont font = QApplication::font();
         font.setPointSizeF(10);
         const Grid grid(font);
-        const Grid larger(scaled(font, 1.5));
-        QCOMPARE_GT(larger.g(), grid.g());
-        QCOMPARE_GT(larger.x(10), grid.x(10));
-        QCOMPARE(scaled(font, 0.9).pointSizeF(), 9.0);
+        const Grid larger(scaledFont(font, 1.5));
+        QCOMPARE_GT(larger.lines(), grid.lines());
+        QCOMPARE_GT(larger.chars(10), grid.chars(10));
+        QCOMPARE(scaledFont(font, 0.9).pointSizeF(), 9.0);
     }
 };
 

@@ -293,7 +293,7 @@ private slots:
             one->setText(one->text().repeated(3));
         compare();
         for (QLabel *one : {static_cast<QLabel *>(&label), &plain})
-            one->setFont(scaled(one->font(), 1.5));
+            one->setFont(scaledFont(one->font(), 1.5));
         compare();
         for (QLabel *one : {static_cast<QLabel *>(&label), &plain})
             one->setContentsMargins(20, 7, 20, 7);

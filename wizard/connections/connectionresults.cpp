@@ -52,18 +52,18 @@ void ConnectionResults::addRow()
     const auto at = static_cast<int>(m_widgets.size()) * kLinesOfRow;
     RowWidgets row{new QWidget,        new StateIcon,   new SecondaryLabel, new SecondaryLabel,
                    new SecondaryLabel, new QPushButton, new SecondaryLabel};
-    const int gap = grid.g(1.0 / 6);
+    const int gap = grid.lines(1.0 / 6);
     auto *placeLayout = new QVBoxLayout(row.place);
     placeLayout->setContentsMargins(0, gap, 0, gap);
     placeLayout->addWidget(row.icon);
-    row.title->setFont(scaled(font(), 1, QFont::DemiBold));
-    row.title->setContentsMargins(readingMargins(0, gap, grid.g(1), gap));
+    row.title->setFont(scaledFont(font(), 1, QFont::DemiBold));
+    row.title->setContentsMargins(directionalMargins(0, gap, grid.lines(1), gap));
     for (SecondaryLabel *line : {row.title, row.duration})
         line->setWordWrap(false);
     row.text->setContentsMargins(0, gap, 0, gap);
     row.hint->setContentsMargins(0, 0, 0, gap);
-    row.duration->setFont(scaled(font(), 0.9));
-    row.duration->setContentsMargins(readingMargins(grid.g(1.0 / 2), gap, 0, gap));
+    row.duration->setFont(scaledFont(font(), 0.9));
+    row.duration->setContentsMargins(directionalMargins(grid.lines(1.0 / 2), gap, 0, gap));
     row.fix->setAutoDefault(false);
     row.fix->setObjectName(u"connectionFix%1"_s.arg(m_widgets.size()));
     m_grid->addWidget(row.place, at, IconColumn, Qt::AlignTop);

@@ -175,7 +175,7 @@ void DatabasesPage::addTable()
             [this] { askToCreate(databasesToCreate(tests())); });
     QPushButton *sql = newButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(sql, &QPushButton::clicked, this,
-            [this, sql] { m_sqlPopover->openAt(sql, Grid(this).x(kSqlWidth)); });
+            [this, sql] { m_sqlPopover->openAt(sql, Grid(this).chars(kSqlWidth)); });
     head->addWidget(newHeading(tr("Databases")));
     head->addWidget(m_tableHint, 1);
     head->addWidget(m_accounts);
@@ -211,7 +211,7 @@ void DatabasesPage::addSql()
     m_sqlPopover = new Popover(this);
     m_sqlPopover->setObjectName(u"sqlPopover"_s);
     m_sql = new SqlView(session());
-    m_sql->setMinimumHeight(Grid(this).g(kSqlHeight));
+    m_sql->setMinimumHeight(Grid(this).lines(kSqlHeight));
     m_sqlPopover->createTitledLayout(tr("SQL that creates the databases"))->addWidget(m_sql);
 }
 

@@ -25,8 +25,8 @@ SqlView::SqlView(PlanSession &session, QWidget *parent)
 {
     const Grid grid(this);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, grid.g(1.0 / 2), 0, 0);
-    layout->setSpacing(grid.g(1.0 / 2));
+    layout->setContentsMargins(0, grid.lines(1.0 / 2), 0, 0);
+    layout->setSpacing(grid.lines(1.0 / 2));
     auto *head = newLayout<QHBoxLayout>();
     connect(m_copy, &QPushButton::clicked, this, &SqlView::copy);
     head->addWidget(m_hint, 1);

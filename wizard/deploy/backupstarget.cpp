@@ -65,13 +65,13 @@ QDialog *newRestorePreview(const QList<BackupHome> &homes, QWidget *parent)
     splitter->addWidget(files);
     splitter->addWidget(diff);
     splitter->setStretchFactor(1, 1);
-    splitter->setSizes({grid.x(40), grid.x(100)});
+    splitter->setSizes({grid.chars(40), grid.chars(100)});
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     auto *layout = new QVBoxLayout(dialog);
     layout->addWidget(splitter, 1);
     layout->addWidget(buttons);
-    dialog->resize(grid.x(140), grid.g(34));
+    dialog->resize(grid.chars(140), grid.lines(34));
     files->setCurrentRow(0);
     return dialog;
 }

@@ -42,18 +42,18 @@ DeployPage::DeployPage(PlanSession &session)
     headerButtons()->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_fields->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     addTargets();
-    body()->addSpacing(Grid(this).g(1.0 / 3));
+    body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_fields);
     body()->addWidget(m_passwords);
     QList<QWidget *> grids{m_passwords};
     for (int i = 0; i < m_fields->count(); ++i)
         grids.append(m_fields->widget(i));
     DeployTarget::alignLabels(grids);
-    body()->addSpacing(Grid(this).g(1.0 / 3));
+    body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_panel);
     m_access = newClusterAccess(session);
     body()->addWidget(m_access);
-    body()->addSpacing(Grid(this).g(1.0 / 3));
+    body()->addSpacing(Grid(this).lines(1.0 / 3));
     body()->addWidget(m_tables, 1);
     connect(m_panel, &DeployPanel::stopRequested, this, [this] { m_target->stop(); });
     connect(m_panel, &DeployPanel::openFolderRequested, this,

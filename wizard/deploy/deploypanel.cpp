@@ -31,12 +31,13 @@ DeployPanel::DeployPanel(QWidget *parent)
 {
     auto *layout = new QVBoxLayout(this);
     const Grid grid(this); // more air than other panels have
-    layout->setContentsMargins(grid.g(1.0 / 3), grid.g(1.0 / 4), grid.g(1.0 / 3), grid.g(1.0 / 4));
+    layout->setContentsMargins(grid.lines(1.0 / 3), grid.lines(1.0 / 4), grid.lines(1.0 / 3),
+                               grid.lines(1.0 / 4));
     m_stack->addWidget(messagePart());
     m_stack->addWidget(progressPart());
     layout->addWidget(m_stack);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    m_stack->setMinimumHeight(Grid(this).g(4));
+    m_stack->setMinimumHeight(Grid(this).lines(4));
     showMessage({});
 }
 
@@ -74,7 +75,7 @@ QWidget *DeployPanel::messagePart()
     auto *row = newLayout<QHBoxLayout>(part);
     m_icon = new StateIcon;
     m_icon->setAlignedToFirstLine(false);
-    m_icon->setIconSize(grid.g(1.2));
+    m_icon->setIconSize(grid.lines(1.2));
     row->addWidget(m_icon, 0, Qt::AlignTop);
     auto *texts = newLayout<QVBoxLayout>(nullptr, 1.0 / 3);
     m_headline = newHeadline(u"writeHeadline"_s);
@@ -114,7 +115,7 @@ QWidget *DeployPanel::progressPart()
     m_bar->setObjectName(u"writeProgressBar"_s);
     m_bar->setAccessibleName(tr("Progress"));
     m_bar->setTextVisible(false);
-    m_bar->setFixedHeight(grid.g(2.0 / 3));
+    m_bar->setFixedHeight(grid.lines(2.0 / 3));
     layout->addWidget(m_bar);
     m_progressDetail = new SecondaryLabel;
     layout->addWidget(m_progressDetail);

@@ -18,7 +18,7 @@ DeployPasswords::DeployPasswords(PlanSession &session) : m_session(session)
     grid->setColumnStretch(2, 1); // takes what the fields leave
     const auto add = [&](const QString &label, const QString &name, const QString &objectName) {
         auto *field = new PasswordField(session, name, objectName);
-        field->setMaximumWidth(Grid(this).x(36));
+        field->setMaximumWidth(Grid(this).chars(36));
         m_labels.insert(name, DeployTarget::addField(grid, grid->rowCount(), label, field));
     };
     add({}, kDatabasePasswordName, u"writeDatabasePasswordEdit"_s);

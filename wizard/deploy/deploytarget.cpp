@@ -62,9 +62,9 @@ QGridLayout *DeployTarget::newFieldGrid(QWidget *parent)
     const Grid grid(parent);
     auto *fields = new QGridLayout(parent);
     fields->setContentsMargins({});
-    fields->setHorizontalSpacing(grid.g(2.0 / 3));
-    fields->setVerticalSpacing(grid.g(2.0 / 5));
-    fields->setColumnMinimumWidth(0, grid.x(kLabelWidth));
+    fields->setHorizontalSpacing(grid.lines(2.0 / 3));
+    fields->setVerticalSpacing(grid.lines(2.0 / 5));
+    fields->setColumnMinimumWidth(0, grid.chars(kLabelWidth));
     fields->setColumnStretch(1, 1);
     return fields;
 }

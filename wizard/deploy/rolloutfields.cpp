@@ -18,7 +18,7 @@ RolloutFields::RolloutFields(const RolloutAccess &last)
         auto *edit = new QLineEdit;
         edit->setObjectName(name);
         edit->setPlaceholderText(shown);
-        edit->setMaximumWidth(Grid(this).x(36));
+        edit->setMaximumWidth(Grid(this).chars(36));
         setHelp(*edit, help);
         DeployTarget::addField(grid, row, label, edit);
         return edit;

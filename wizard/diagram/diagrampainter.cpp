@@ -122,7 +122,7 @@ void DiagramPainter::text(const DiagramText &text)
     }
     m_painter.setFont(font);
     m_painter.setPen(colour(text.style.colour));
-    m_painter.drawText(at, inItsOrder(text.text));
+    m_painter.drawText(at, withBidiIsolates(text.text));
 }
 
 void DiagramPainter::icon(const DiagramIcon &icon)

@@ -42,7 +42,7 @@ DiagramToolBar::DiagramToolBar(DiagramView &view)
     row->addWidget(newSeparator());
     addExport();
     m_progress->setObjectName(u"topologyExportLabel"_s);
-    row->addSpacing(Grid(this).g(1.0 / 2));
+    row->addSpacing(Grid(this).lines(1.0 / 2));
     m_progress->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     row->addWidget(m_progress, 1);
     addTabs();
@@ -107,7 +107,7 @@ void DiagramToolBar::addZoom()
 {
     m_zoomOut = addButton(u"zoomout"_s, tr("Zoom out"), u"zoomOutButton"_s);
     m_zoom = addButton({}, percentText(kWidestPercent), u"zoomButton"_s);
-    m_zoom->setMinimumWidth(m_zoom->sizeHint().width() + Grid(this).x(2));
+    m_zoom->setMinimumWidth(m_zoom->sizeHint().width() + Grid(this).chars(2));
     m_zoom->setToolTip(tr("Zoom of the drawing"));
     m_zoomIn = addButton(u"zoomin"_s, tr("Zoom in"), u"zoomInButton"_s);
     for (QToolButton *button : {m_zoomOut, m_zoomIn})

@@ -44,14 +44,14 @@ SelectionPanel::SelectionPanel(QWidget *parent)
     auto *texts = newLayout<QVBoxLayout>(nullptr, 0);
     auto *head = newLayout<QHBoxLayout>();
     head->addWidget(m_name);
-    head->addSpacing(grid.g(1.0 / 3));
+    head->addSpacing(grid.lines(1.0 / 3));
     head->addWidget(m_icon, 0, Qt::AlignTop);
     head->addWidget(m_issue);
     head->addStretch();
     texts->addLayout(head);
     texts->addWidget(m_ports);
     row->addLayout(texts, 1);
-    row->addSpacing(grid.g(1.0 / 2));
+    row->addSpacing(grid.lines(1.0 / 2));
     row->addWidget(m_fix, 0, Qt::AlignVCenter);
     row->addWidget(m_goTo, 0, Qt::AlignVCenter);
     connect(m_fix, &QPushButton::clicked, this, &SelectionPanel::fixRequested);

@@ -122,8 +122,9 @@ void TopologyTableView::addRows()
         if (group == nullptr || group->text() != row.group) {
             group = new QStandardItem(row.group);
             group->setFlags(Qt::ItemIsEnabled);
-            group->setSizeHint({0, Grid(this).g(5.0 / 3)}); // and so all rows, as in other tables
-            group->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
+            group->setSizeHint(
+                {0, Grid(this).lines(5.0 / 3)}); // and so all rows, as in other tables
+            group->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
             m_model->appendRow(group);
         }
         QList<QStandardItem *> cells;
@@ -164,12 +165,12 @@ void TopologyTableView::fitColumns()
     const Grid grid(this);
     for (int column = 0; column < IssueText; ++column) {
         resizeColumnToContents(column);
-        const int width = header()->sectionSize(column) + grid.g(2.0 / 3);
+        const int width = header()->sectionSize(column) + grid.lines(2.0 / 3);
         // Versions and "cannot be reached" come with the first test.
-        const int toCome = column == Name    ? width + grid.x(5)
-                           : column == State ? std::max(width, grid.x(23))
+        const int toCome = column == Name    ? width + grid.chars(5)
+                           : column == State ? std::max(width, grid.chars(23))
                                              : width;
-        header()->resizeSection(column, std::min(toCome, grid.x(28)));
+        header()->resizeSection(column, std::min(toCome, grid.chars(28)));
     }
 }
 

@@ -16,20 +16,22 @@ namespace das {
 
 namespace {
 
-constexpr int kButtonFrame = 3; ///< from the button's edge to the frame of the focus in it
+/// The distance in pixels from a button's edge to its focus frame.
+constexpr int kButtonFocusInset = 3;
 
 QFont fontOf(const QWidget *widget)
 {
     return widget != nullptr ? widget->font() : QApplication::font();
 }
 
-/// Fusion draws outlines as Window.darker(140), which is invisible in dark.
+/// Returns `option` with a lighter Window colour. Fusion draws outlines in Window.darker(140),
+/// which is invisible in a dark palette.
 template <typename Option>
-Option outlined(Option option)
+Option withVisibleOutline(Option option)
 {
-    const QColor line = mix(option.palette.color(QPalette::Window),
-                            option.palette.color(QPalette::WindowText), 0.42);
-    option.palette.setColor(QPalette::Window, line.lighter(140));
+    const QColor outlineColour = mixColours(option.palette.color(QPalette::Window),
+                                            option.palette.color(QPalette::WindowText), 0.42);
+    option.palette.setColor(QPalette::Window, outlineColour.lighter(140));
     return option;
 }
 
@@ -42,27 +44,29 @@ void drawFocusFrame(QPainter *painter, const QStyleOption &option, int inset)
 
 } // namespace
 
-QString inItsOrder(const QString &text)
+QString withBidiIsolates(const QString &text)
 {
     if (!QApplication::isRightToLeft() || text.isEmpty())
         return text;
-    const QString isolated = u"\u2066\\1\u2069"_s;
-    static const QRegularExpression whole(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
-    // From a sign that begins a path or a number to the last letter: what ends a sentence or a part
-    // of it, and brackets around a value, are the sentence's own.
-    static const QRegularExpression parts(
+    const QString isolatedMatch = u"\u2066\\1\u2069"_s;
+    static const QRegularExpression allLeftToRight(u"\\A([^\\p{Arabic}\\p{Hebrew}]+)\\z"_s);
+    // Matches a path, number or Latin phrase from its leading sign to its last character. Trailing
+    // punctuation and enclosing brackets are excluded, because they belong to the sentence.
+    static const QRegularExpression leftToRightRun(
         u"([-+\u2212/~.&$<{]*[A-Za-z0-9]"
         "(?:(?:[!-'*+/0-9<-~\u2212 -]|[.,:;](?! [^0-9])|\\([!-'*-~ ]*\\))*"
         "(?:[A-Za-z0-9/%}>*+]|\\([!-'*-~ ]*\\)))?)"_s);
-    // A translated text isolates what was filled in, which takes it from the word before it:
-    // "7611 Thrift".
-    static const QRegularExpression isolates(u"[\u2066-\u2069]"_s);
-    const QString plain = QString(text).remove(isolates);
-    return QString(plain).replace(whole.match(plain).hasMatch() ? whole : parts, isolated);
+    // Remove the isolates that translations put around arguments. They would split a phrase such as
+    // "7611 Thrift" into two runs and swap the words.
+    static const QRegularExpression isolateMarks(u"[\u2066-\u2069]"_s);
+    const QString strippedText = QString(text).remove(isolateMarks);
+    return QString(strippedText)
+        .replace(allLeftToRight.match(strippedText).hasMatch() ? allLeftToRight : leftToRightRun,
+                 isolatedMatch);
 }
 
-AppStyle::AppStyle(const QString &base)
-    : QProxyStyle(base.isEmpty() ? nullptr : QStyleFactory::create(base))
+AppStyle::AppStyle(const QString &baseStyleName)
+    : QProxyStyle(baseStyleName.isEmpty() ? nullptr : QStyleFactory::create(baseStyleName))
 {
 }
 
@@ -78,7 +82,7 @@ QSize AppStyle::sizeFromContents(ContentsType type, const QStyleOption *option, 
 {
     QSize result = QProxyStyle::sizeFromContents(type, option, size, widget);
     if (type == CT_PushButton)
-        result.rwidth() += Grid(fontOf(widget)).g(2.0 / 3);
+        result.rwidth() += Grid(fontOf(widget)).lines(2.0 / 3);
     return result;
 }
 
@@ -86,14 +90,15 @@ int AppStyle::pixelMetric(PixelMetric metric, const QStyleOption *option,
                           const QWidget *widget) const
 {
     if (metric == PM_FocusFrameHMargin || metric == PM_HeaderMargin)
-        return Grid(fontOf(widget)).g(1.0 / 3);
+        return Grid(fontOf(widget)).lines(1.0 / 3);
     return QProxyStyle::pixelMetric(metric, option, widget);
 }
 
 int AppStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                         QStyleHintReturn *result) const
 {
-    // A letter that is underlined breaks the script where letters join; its key works all the same.
+    // Do not underline mnemonics in Arabic script, where it breaks the joining of letters. The
+    // mnemonic keys still work.
     if (hint == SH_UnderlineShortcut && QLocale().script() == QLocale::ArabicScript)
         return 0;
     return QProxyStyle::styleHint(hint, option, widget, result);
@@ -104,11 +109,12 @@ bool AppStyle::needsOutline(const QStyleOption *option) const
     return option != nullptr && isDark(option->palette) && baseStyle()->name() == "fusion"_L1;
 }
 
-/// Fusion marks the focus in most widgets, but not in all.
+/// Returns whether Fusion is the base style and the widget has keyboard focus. Fusion draws no
+/// focus indicator for some widgets, so this style adds one.
 bool AppStyle::needsFocusFrame(const QStyleOption *option) const
 {
-    constexpr State kFocus = State_HasFocus | State_KeyboardFocusChange;
-    return option != nullptr && (option->state & kFocus) == kFocus &&
+    constexpr State kKeyboardFocus = State_HasFocus | State_KeyboardFocusChange;
+    return option != nullptr && (option->state & kKeyboardFocus) == kKeyboardFocus &&
            baseStyle()->name() == "fusion"_L1;
 }
 
@@ -117,21 +123,21 @@ void AppStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *optio
 {
     const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    const bool isEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
-    const bool isBox = element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
-    if (isEdit && frame != nullptr && needsOutline(option)) {
-        const QStyleOptionFrame copy = outlined(*frame);
+    const bool isLineEdit = element == PE_FrameLineEdit || element == PE_PanelLineEdit;
+    const bool isIndicator = element == PE_IndicatorCheckBox || element == PE_IndicatorRadioButton;
+    if (isLineEdit && frame != nullptr && needsOutline(option)) {
+        const QStyleOptionFrame copy = withVisibleOutline(*frame);
         return QProxyStyle::drawPrimitive(element, &copy, painter, widget);
     }
-    if (isBox && button != nullptr && needsOutline(option)) {
-        const QStyleOptionButton copy = outlined(*button);
+    if (isIndicator && button != nullptr && needsOutline(option)) {
+        const QStyleOptionButton copy = withVisibleOutline(*button);
         return QProxyStyle::drawPrimitive(element, &copy, painter, widget);
     }
     QProxyStyle::drawPrimitive(element, option, painter, widget);
-    // A default button looks the same with the focus as without.
+    // Fusion draws a default button identically with and without focus, so add a focus frame.
     if (element == PE_PanelButtonCommand && button != nullptr && needsFocusFrame(option) &&
         button->features.testFlag(QStyleOptionButton::DefaultButton))
-        drawFocusFrame(painter, *option, kButtonFrame);
+        drawFocusFrame(painter, *option, kButtonFocusInset);
 }
 
 void AppStyle::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
@@ -140,43 +146,43 @@ void AppStyle::drawControl(ControlElement element, const QStyleOption *option, Q
     const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
     if (element == CE_ItemViewItem && item != nullptr) {
         QStyleOptionViewItem copy(*item);
-        copy.text = inItsOrder(copy.text);
+        copy.text = withBidiIsolates(copy.text);
         return QProxyStyle::drawControl(element, &copy, painter, widget);
     }
     const auto *button = qstyleoption_cast<const QStyleOptionButton *>(option);
-    m_isBesideIcon = element == CE_PushButtonLabel && button != nullptr && !button->icon.isNull() &&
-                     button->direction == Qt::RightToLeft;
+    m_isDrawingRtlIconButton = element == CE_PushButtonLabel && button != nullptr &&
+                               !button->icon.isNull() && button->direction == Qt::RightToLeft;
     QProxyStyle::drawControl(element, option, painter, widget);
-    m_isBesideIcon = false;
+    m_isDrawingRtlIconButton = false;
     if (element == CE_ShapedFrame && needsFocusFrame(option) &&
         qobject_cast<const QAbstractScrollArea *>(widget) != nullptr)
         drawFocusFrame(painter, *option, 0);
 }
 
-/// Qt puts the text of a button to the far left of an icon at its right, and takes a sentence that
-/// begins with a path or a name for one that is read from left to right.
+/// Corrects two problems in right-to-left layouts: Qt aligns a button's text far from its icon, and
+/// it treats a sentence that starts with a path or a Latin name as left-to-right text.
 void AppStyle::drawItemText(QPainter *painter, const QRect &rect, int flags,
                             const QPalette &palette, bool isEnabled, const QString &text,
                             QPalette::ColorRole role) const
 {
-    if (m_isBesideIcon)
+    if (m_isDrawingRtlIconButton)
         flags = (flags & ~Qt::AlignLeft) | Qt::AlignRight | Qt::AlignAbsolute;
-    const QString shown = inItsOrder(text);
-    if ((flags & Qt::TextForceLeftToRight) != 0 && shown.isRightToLeft()) {
+    const QString displayText = withBidiIsolates(text);
+    if ((flags & Qt::TextForceLeftToRight) != 0 && displayText.isRightToLeft()) {
         flags ^= int(Qt::TextForceLeftToRight) | int(Qt::TextForceRightToLeft);
-        constexpr int kSides = int(Qt::AlignLeft) | int(Qt::AlignRight);
-        if ((flags & kSides) != 0)
-            flags ^= kSides;
+        constexpr int kLeftOrRight = int(Qt::AlignLeft) | int(Qt::AlignRight);
+        if ((flags & kLeftOrRight) != 0)
+            flags ^= kLeftOrRight;
     }
-    QProxyStyle::drawItemText(painter, rect, flags, palette, isEnabled, shown, role);
+    QProxyStyle::drawItemText(painter, rect, flags, palette, isEnabled, displayText, role);
 }
 
 void AppStyle::drawComplexControl(ComplexControl control, const QStyleOptionComplex *option,
                                   QPainter *painter, const QWidget *widget) const
 {
-    const auto *spin = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
-    if (control == CC_SpinBox && spin != nullptr && needsOutline(option)) {
-        const QStyleOptionSpinBox copy = outlined(*spin);
+    const auto *spinBox = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
+    if (control == CC_SpinBox && spinBox != nullptr && needsOutline(option)) {
+        const QStyleOptionSpinBox copy = withVisibleOutline(*spinBox);
         return QProxyStyle::drawComplexControl(control, &copy, painter, widget);
     }
     QProxyStyle::drawComplexControl(control, option, painter, widget);

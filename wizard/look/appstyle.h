@@ -1,24 +1,29 @@
 #pragma once
 
+/// \file
+/// Declares the application's widget style, which applyDesktopLook() installs at startup, and the
+/// support for right-to-left text that custom-painted widgets share with that style.
 #include <QProxyStyle>
 
 namespace das {
 
-/// A text as it is drawn where one reads from right to left: the signs of its paths, numbers and
-/// Latin names stay where they are ("/dfs/data", "+25 −5").
-QString inItsOrder(const QString &text);
+/// Wraps the paths, numbers and Latin names in `text` in Unicode bidi isolates, so that their
+/// punctuation ("/dfs/data", "+25 −5") stays in place in a right-to-left language. Returns `text`
+/// unchanged if the application's layout direction is left-to-right.
+QString withBidiIsolates(const QString &text);
 
-/// The desktop's style with a little more air in buttons and cells and, over Fusion, with a focus
-/// and in dark with outlines that can be seen. Everything else is the desktop's; there are no style
-/// sheets.
-/// Labels, message boxes and tool tips show their text as it is: Qt takes what looks like it for
-/// HTML, and plans, files and servers may say anything.
+/// Adjusts the desktop's style without style sheets. It adds padding to buttons and cells. With
+/// Fusion, it also adds missing focus frames and makes outlines visible in a dark palette.
+///
+/// The style forces plain text in all labels, message boxes and tool tips. Qt would otherwise
+/// interpret untrusted text from plans, files and servers as HTML.
 class AppStyle : public QProxyStyle {
     Q_OBJECT
 
 public:
-    /// Over the desktop's style; or over the named one.
-    explicit AppStyle(const QString &base = {});
+    /// Creates a style on top of the style `baseStyleName`, or of the desktop's style if it is
+    /// empty.
+    explicit AppStyle(const QString &baseStyleName = {});
 
     using QProxyStyle::polish;
     void polish(QWidget *widget) override;
@@ -41,7 +46,8 @@ private:
     bool needsOutline(const QStyleOption *option) const;
     bool needsFocusFrame(const QStyleOption *option) const;
 
-    mutable bool m_isBesideIcon = false; ///< the text that is being drawn, to the left of it
+    /// True while drawControl() draws the label of a right-to-left push button that has an icon.
+    mutable bool m_isDrawingRtlIconButton = false;
 };
 
 } // namespace das

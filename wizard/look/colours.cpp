@@ -13,10 +13,13 @@ QColor lightOrDark(const QPalette &palette, QRgb light, QRgb dark)
 
 } // namespace
 
-QColor mix(const QColor &a, const QColor &b, qreal t)
+QColor mixColours(const QColor &from, const QColor &to, qreal ratio)
 {
-    const auto part = [t](int from, int to) { return qRound(from + (to - from) * t); };
-    return {part(a.red(), b.red()), part(a.green(), b.green()), part(a.blue(), b.blue())};
+    const auto mixChannel = [ratio](int start, int end) {
+        return qRound(start + (end - start) * ratio);
+    };
+    return {mixChannel(from.red(), to.red()), mixChannel(from.green(), to.green()),
+            mixChannel(from.blue(), to.blue())};
 }
 
 bool isDark(const QPalette &palette)
@@ -26,34 +29,34 @@ bool isDark(const QPalette &palette)
 
 QColor secondaryText(const QPalette &palette, QPalette::ColorRole background)
 {
-    return mix(palette.color(QPalette::Active, QPalette::WindowText),
-               palette.color(QPalette::Active, background), 0.27);
+    return mixColours(palette.color(QPalette::Active, QPalette::WindowText),
+                      palette.color(QPalette::Active, background), 0.27);
 }
 
 QColor hairline(const QPalette &palette, QPalette::ColorRole background)
 {
-    return mix(palette.color(QPalette::Active, background),
-               palette.color(QPalette::Active, QPalette::WindowText),
-               isDark(palette) ? 0.20 : 0.17);
+    return mixColours(palette.color(QPalette::Active, background),
+                      palette.color(QPalette::Active, QPalette::WindowText),
+                      isDark(palette) ? 0.20 : 0.17);
 }
 
 QColor selectionTint(const QPalette &palette)
 {
-    return mix(palette.color(QPalette::Active, QPalette::Base),
-               QApplication::palette().color(QPalette::Active, QPalette::Highlight),
-               isDark(palette) ? 0.30 : 0.16);
+    return mixColours(palette.color(QPalette::Active, QPalette::Base),
+                      QApplication::palette().color(QPalette::Active, QPalette::Highlight),
+                      isDark(palette) ? 0.30 : 0.16);
 }
 
 QColor hoverTint(const QPalette &palette)
 {
-    return mix(palette.color(QPalette::Active, QPalette::Base),
-               palette.color(QPalette::Active, QPalette::Text), 0.05);
+    return mixColours(palette.color(QPalette::Active, QPalette::Base),
+                      palette.color(QPalette::Active, QPalette::Text), 0.05);
 }
 
-QColor boxEdge(const QPalette &palette)
+QColor checkBoxBorderColour(const QPalette &palette)
 {
-    return mix(palette.color(QPalette::Active, QPalette::Base),
-               palette.color(QPalette::Active, QPalette::Text), 0.52);
+    return mixColours(palette.color(QPalette::Active, QPalette::Base),
+                      palette.color(QPalette::Active, QPalette::Text), 0.52);
 }
 
 QColor passedColour(const QPalette &palette)
@@ -76,8 +79,8 @@ QColor severityColour(Severity severity, const QPalette &palette)
 
 QColor severityTint(Severity severity, const QPalette &palette)
 {
-    return mix(palette.color(QPalette::Active, QPalette::Base), severityColour(severity, palette),
-               isDark(palette) ? 0.14 : 0.09);
+    return mixColours(palette.color(QPalette::Active, QPalette::Base),
+                      severityColour(severity, palette), isDark(palette) ? 0.14 : 0.09);
 }
 
 QColor roleColour(Role role, const QPalette &palette)

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Provides the colours for all custom painting in the wizard. The colours are computed from the
+/// palette at paint time, so that they suit any light or dark desktop theme.
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
 
@@ -8,36 +11,37 @@
 
 namespace das {
 
-// Colours are mixed from the palette whenever they are painted, so that any desktop palette works.
-
-/// `t` of `b` in `a`.
-QColor mix(const QColor &a, const QColor &b, qreal t);
-/// Whether the palette is dark: lightness of its Window below 128.
+/// Interpolates linearly between two colours. A `ratio` of 0 yields `from` and 1 yields `to`.
+QColor mixColours(const QColor &from, const QColor &to, qreal ratio);
+/// Returns whether the lightness of the palette's Window colour is below 128.
 bool isDark(const QPalette &palette);
 
-/// Explanations, hints, counts; readable on Window and on Base.
+/// Returns the muted text colour for explanations, hints and counts on `background`.
 QColor secondaryText(const QPalette &palette, QPalette::ColorRole background = QPalette::Window);
-/// Lines of 1 px between parts.
+/// Returns the colour of one-pixel separator lines and borders on `background`.
 QColor hairline(const QPalette &palette, QPalette::ColorRole background = QPalette::Window);
-/// Selected row, current step, pressed.
+/// Returns the background colour of a selected row, the current step or a pressed button.
 QColor selectionTint(const QPalette &palette);
 QColor hoverTint(const QPalette &palette);
-/// Edge of a check box that a delegate paints.
-QColor boxEdge(const QPalette &palette);
+/// Returns the border colour of an unchecked check box that is painted by hand.
+QColor checkBoxBorderColour(const QPalette &palette);
 
-/// Colours that come with a meaning; always beside an icon shape or a word.
+/// Returns the colour for an issue of `severity`. Always combine it with an icon or a word, so that
+/// colour is not the only cue.
 QColor severityColour(Severity severity, const QPalette &palette);
+/// Returns the green that marks a passed test or a completed step.
 QColor passedColour(const QPalette &palette);
-/// Background of something that carries the meaning.
+/// Returns the pale background colour for an issue of `severity`.
 QColor severityTint(Severity severity, const QPalette &palette);
 
-/// Stripe of a node box and ticked role box.
+/// Returns the colour that identifies `role` in the diagram and in the node table's check boxes.
 QColor roleColour(Role role, const QPalette &palette);
 
 enum class DiffColour : quint8 { AddedLine, AddedWords, RemovedLine, RemovedWords };
 QColor diffColour(DiffColour colour, const QPalette &palette);
 
-/// The palette of an item view: its selection is tinted, since white on the accent is too pale.
+/// Returns `palette` adapted for item views. Selected items use normal text on a pale tint, because
+/// white text on the accent colour has too little contrast.
 QPalette itemViewPalette(QPalette palette);
 
 } // namespace das

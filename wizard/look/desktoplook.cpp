@@ -12,8 +12,8 @@ namespace das {
 
 namespace {
 
-/// The colours of Breeze, which the desktop's users see most often.
-struct Scheme {
+/// The base colours of a palette. The light and dark values below are those of KDE's Breeze theme.
+struct ColourScheme {
     QRgb window;
     QRgb windowText;
     QRgb base;
@@ -22,12 +22,14 @@ struct Scheme {
     QRgb highlight;
     QRgb link;
 };
-constexpr qreal kPointSize = 10;
-const QString kColoursKey = u"window/colours"_s;
-constexpr Scheme kLight{0xeff0f1, 0x232629, 0xffffff, 0xf7f7f7, 0xfcfcfc, 0x3daee9, 0x2980b9};
-constexpr Scheme kDark{0x2a2e32, 0xfcfcfc, 0x1b1e20, 0x232629, 0x31363b, 0x3daee9, 0x1d99f3};
+constexpr qreal kFixedPointSize = 10;
+const QString kColourSchemeKey = u"window/colours"_s;
+constexpr ColourScheme kLightScheme{0xeff0f1, 0x232629, 0xffffff, 0xf7f7f7,
+                                    0xfcfcfc, 0x3daee9, 0x2980b9};
+constexpr ColourScheme kDarkScheme{0x2a2e32, 0xfcfcfc, 0x1b1e20, 0x232629,
+                                   0x31363b, 0x3daee9, 0x1d99f3};
 
-QPalette paletteOf(const Scheme &scheme)
+QPalette paletteOf(const ColourScheme &scheme)
 {
     QPalette palette(QColor(scheme.button), QColor(scheme.window));
     const auto text = QColor(scheme.windowText);
@@ -40,9 +42,9 @@ QPalette paletteOf(const Scheme &scheme)
     palette.setColor(QPalette::Highlight, QColor(scheme.highlight));
     palette.setColor(QPalette::HighlightedText, QColor(0xffffff));
     palette.setColor(QPalette::Link, QColor(scheme.link));
-    QColor faded = text;
-    faded.setAlphaF(0.5F);
-    palette.setColor(QPalette::PlaceholderText, faded);
+    QColor placeholderColour = text;
+    placeholderColour.setAlphaF(0.5F);
+    palette.setColor(QPalette::PlaceholderText, placeholderColour);
     const bool isDarkScheme = QColor(scheme.window).lightness() < 128;
     const QColor disabled(isDarkScheme ? 0x6d7175 : 0xa8aaac);
     for (const QPalette::ColorRole role :
@@ -52,34 +54,34 @@ QPalette paletteOf(const Scheme &scheme)
     return palette;
 }
 
-void useColours(const QString &colours)
+void applyColourScheme(const QString &schemeName)
 {
-    QApplication::setStyle(new AppStyle(colours.isEmpty() ? QString() : u"fusion"_s));
-    QApplication::setPalette(colours.isEmpty()      ? QPalette()
-                             : colours == "dark"_L1 ? paletteOf(kDark)
-                                                    : paletteOf(kLight));
+    QApplication::setStyle(new AppStyle(schemeName.isEmpty() ? QString() : u"fusion"_s));
+    QApplication::setPalette(schemeName.isEmpty()      ? QPalette()
+                             : schemeName == "dark"_L1 ? paletteOf(kDarkScheme)
+                                                       : paletteOf(kLightScheme));
 }
 
 } // namespace
 
 void applyDesktopLook()
 {
-    const QString wanted = qEnvironmentVariable("DAS_SETUP_PALETTE");
-    useColours(wanted.isEmpty() ? chosenColours() : wanted);
-    if (!wanted.isEmpty())
+    const QString forcedScheme = qEnvironmentVariable("DAS_SETUP_PALETTE");
+    applyColourScheme(forcedScheme.isEmpty() ? savedColourScheme() : forcedScheme);
+    if (!forcedScheme.isEmpty())
         QApplication::setFont(
-            scaled(QApplication::font(), kPointSize / QApplication::font().pointSizeF()));
+            scaledFont(QApplication::font(), kFixedPointSize / QApplication::font().pointSizeF()));
 }
 
-QString chosenColours()
+QString savedColourScheme()
 {
-    return QSettings().value(kColoursKey).toString();
+    return QSettings().value(kColourSchemeKey).toString();
 }
 
-void chooseColours(const QString &colours)
+void setColourScheme(const QString &schemeName)
 {
-    QSettings().setValue(kColoursKey, colours);
-    useColours(colours);
+    QSettings().setValue(kColourSchemeKey, schemeName);
+    applyColourScheme(schemeName);
 }
 
 } // namespace das

@@ -4,13 +4,16 @@
 
 namespace das {
 
-/// Gives the application AppStyle over the desktop's style, or over Fusion in the colours that the
-/// user chose. With the environment variable DAS_SETUP_PALETTE=light or dark the font is one size,
-/// too, so that pictures and tests look the same on every desktop.
+/// Installs AppStyle over the desktop's style, or over Fusion if the user chose a light or dark
+/// colour scheme.
+///
+/// The environment variable DAS_SETUP_PALETTE ("light" or "dark") overrides that choice and also
+/// fixes the font size, so that screenshots and tests look the same on every desktop.
 void applyDesktopLook();
 
-/// "light", "dark", or nothing: those of the desktop.
-QString chosenColours();
-void chooseColours(const QString &colours);
+/// Returns the user's colour scheme: "light", "dark", or an empty string for the desktop's colours.
+QString savedColourScheme();
+/// Applies `schemeName` ("light", "dark" or empty) and saves it in the application's settings.
+void setColourScheme(const QString &schemeName);
 
 } // namespace das

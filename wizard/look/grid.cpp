@@ -10,29 +10,29 @@ namespace das {
 Grid::Grid(const QFont &font)
 {
     const QFontMetricsF metrics(font);
-    m_g = metrics.height();
-    m_x = metrics.horizontalAdvance(u'x');
+    m_lineHeight = metrics.height();
+    m_charWidth = metrics.horizontalAdvance(u'x');
 }
 
 Grid::Grid(const QWidget *widget) : Grid(widget->font()) {}
 
-int Grid::g(qreal count) const
+int Grid::lines(qreal count) const
 {
-    return qRound(m_g * count);
+    return qRound(m_lineHeight * count);
 }
 
-int Grid::x(qreal count) const
+int Grid::chars(qreal count) const
 {
-    return qRound(m_x * count);
+    return qRound(m_charWidth * count);
 }
 
-QMargins readingMargins(int start, int top, int end, int bottom)
+QMargins directionalMargins(int start, int top, int end, int bottom)
 {
     return QGuiApplication::isLeftToRight() ? QMargins(start, top, end, bottom)
                                             : QMargins(end, top, start, bottom);
 }
 
-QFont scaled(QFont font, qreal factor, QFont::Weight weight)
+QFont scaledFont(QFont font, qreal factor, QFont::Weight weight)
 {
     if (font.pointSizeF() > 0)
         font.setPointSizeF(font.pointSizeF() * factor);
@@ -44,7 +44,7 @@ QFont scaled(QFont font, qreal factor, QFont::Weight weight)
 
 QFont fixedFont()
 {
-    return scaled(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95);
+    return scaledFont(QFontDatabase::systemFont(QFontDatabase::FixedFont), 0.95);
 }
 
 } // namespace das

@@ -7,28 +7,31 @@ class QWidget;
 
 namespace das {
 
-/// The two units of the layout, taken from a font: G for heights and gaps, x for widths of fields.
+/// Converts font-relative sizes to pixels, so that layouts scale with the font. Heights and gaps
+/// are measured in line heights, and field widths in character widths.
 class Grid {
 public:
     explicit Grid(const QFont &font);
     explicit Grid(const QWidget *widget);
 
-    int g(qreal count = 1) const; ///< `count` times the font's height, in whole pixels
-    int x(qreal count = 1) const; ///< `count` times the advance of "x"
+    /// Returns `count` times the font's height, rounded to whole pixels.
+    int lines(qreal count = 1) const;
+    /// Returns `count` times the width of the letter "x", rounded to whole pixels.
+    int chars(qreal count = 1) const;
 
 private:
-    qreal m_g;
-    qreal m_x;
+    qreal m_lineHeight;
+    qreal m_charWidth;
 };
 
-/// Margins in the order of reading: `start` is at the left, or at the right where the application
-/// is read from there. Qt mirrors what lies within margins, not the margins.
-QMargins readingMargins(int start, int top, int end, int bottom);
+/// Returns margins in which `start` is the left margin, or the right margin in a right-to-left
+/// application. Qt mirrors the contents of a layout, but not its margins.
+QMargins directionalMargins(int start, int top, int end, int bottom);
 
-/// `font` in another size and weight: 1.5 DemiBold for page titles, 0.9 for what is less important.
-QFont scaled(QFont font, qreal factor, QFont::Weight weight = QFont::Normal);
+/// Returns `font` with its size multiplied by `factor` and its weight set to `weight`.
+QFont scaledFont(QFont font, qreal factor, QFont::Weight weight = QFont::Normal);
 
-/// The font of commands, SQL and files.
+/// Returns the monospace font used for commands, SQL and file contents.
 QFont fixedFont();
 
 } // namespace das

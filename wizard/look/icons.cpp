@@ -8,7 +8,7 @@
 #include <QPixmapCache>
 #include <QSvgRenderer>
 
-// Q_INIT_RESOURCE must stand outside of every namespace.
+// Q_INIT_RESOURCE cannot be used inside a namespace.
 static void initIconResource()
 {
     Q_INIT_RESOURCE(icons);
@@ -18,26 +18,27 @@ namespace das {
 
 namespace {
 
-QByteArray svgOf(const QString &name)
+QByteArray readIconSvg(const QString &name)
 {
-    static const bool isReady = (initIconResource(), true);
-    Q_UNUSED(isReady)
+    static const bool isInitialised = (initIconResource(), true);
+    Q_UNUSED(isInitialised)
     return readFile(u":/das/icons/"_s + name + u".svg"_s).value_or(QByteArray());
 }
 
-/// "On" and "back" point the other way where one reads from right to left.
+/// Returns whether the icon must be flipped: forward and back arrows in a right-to-left layout.
 bool isMirrored(const QString &name)
 {
     return QApplication::isRightToLeft() &&
            (name == "chevronright"_L1 || name == "undo"_L1 || name == "redo"_L1);
 }
 
-QPixmap rendered(const QString &name, const QColor &colour, const QColor &sign, QSize pixels)
+QPixmap renderIcon(const QString &name, const QColor &colour, const QColor &symbolColour,
+                   QSize pixelSize)
 {
-    QPixmap pixmap(pixels);
+    QPixmap pixmap(pixelSize);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
-    QSvgRenderer(iconSvg(name, colour, sign)).render(&painter);
+    QSvgRenderer(iconSvg(name, colour, symbolColour)).render(&painter);
     painter.end();
     return isMirrored(name) ? pixmap.transformed(QTransform::fromScale(-1, 1)) : pixmap;
 }
@@ -63,7 +64,7 @@ public:
         const QColor window = palette.color(QPalette::Active, QPalette::Window);
         QColor colour = iconColour(m_name, palette);
         if (mode == QIcon::Disabled)
-            colour = mix(colour, window, 0.62);
+            colour = mixColours(colour, window, 0.62);
         return iconPixmap(m_name, colour, palette.color(QPalette::Active, QPalette::Base), size,
                           scale);
     }
@@ -81,11 +82,11 @@ QIcon icon(const QString &name)
     return QIcon(new PaletteIconEngine(name));
 }
 
-QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &sign)
+QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &symbolColour)
 {
-    QByteArray svg = svgOf(name);
+    QByteArray svg = readIconSvg(name);
     Q_ASSERT_X(!svg.isEmpty(), "icon", qPrintable(name));
-    svg.replace("#ffffff", sign.name().toLatin1());
+    svg.replace("#ffffff", symbolColour.name().toLatin1());
     svg.replace("currentColor", colour.name().toLatin1());
     return svg;
 }
@@ -95,17 +96,17 @@ QString iconNameOf(Severity severity)
     return severityName(severity);
 }
 
-QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &sign, QSize size,
-                   qreal devicePixelRatio)
+QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symbolColour,
+                   QSize size, qreal devicePixelRatio)
 {
-    const QSize pixels = (QSizeF(size) * devicePixelRatio).toSize();
-    const QString key = u"das/%1/%2/%3/%4x%5/%6"_s.arg(name, colour.name(), sign.name())
-                            .arg(pixels.width())
-                            .arg(pixels.height())
+    const QSize pixelSize = (QSizeF(size) * devicePixelRatio).toSize();
+    const QString key = u"das/%1/%2/%3/%4x%5/%6"_s.arg(name, colour.name(), symbolColour.name())
+                            .arg(pixelSize.width())
+                            .arg(pixelSize.height())
                             .arg(isMirrored(name));
     QPixmap pixmap;
     if (!QPixmapCache::find(key, &pixmap)) {
-        pixmap = rendered(name, colour, sign, pixels);
+        pixmap = renderIcon(name, colour, symbolColour, pixelSize);
         QPixmapCache::insert(key, pixmap);
     }
     pixmap.setDevicePixelRatio(devicePixelRatio);

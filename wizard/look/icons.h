@@ -7,24 +7,24 @@
 
 namespace das {
 
-/// The icon of resources/icons/NAME.svg, painted in the colours that the palette has at that
-/// moment. The state icons (ok, error, warning, hint, running) have their semantic colour, todo,
-/// skipped and locked the secondary one, all others ButtonText.
+/// Returns the icon resources/icons/NAME.svg, which must exist. The icon takes its colour from the
+/// application's palette each time it is painted; see iconColour().
 QIcon icon(const QString &name);
 
-/// "error", "warning" or "hint".
+/// Returns the icon name for `severity`: "error", "warning" or "hint".
 QString iconNameOf(Severity severity);
 
-/// The icon as an SVG file in one colour, for what must stay sharp at any size. Needs no GUI
-/// thread.
-QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &sign);
+/// Returns the SVG source of the icon in the given colours, for vector output. This function can be
+/// called from any thread.
+QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &symbolColour);
 
-/// A picture of the icon in one colour; cached by name, colour and size. `sign` is the colour of
-/// the sign inside a filled state icon.
-QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &sign, QSize size,
-                   qreal devicePixelRatio);
+/// Renders the icon in `colour` and caches the result. `symbolColour` is the colour of the symbol
+/// inside a filled state icon. `size` is in device-independent pixels.
+QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &symbolColour,
+                   QSize size, qreal devicePixelRatio);
 
-/// The colour in which icon() paints that icon when it is enabled.
+/// Returns the colour of the enabled icon `name`. State icons such as "ok" and "error" have their
+/// own colours, "todo", "skipped" and "locked" are muted, and all others use ButtonText.
 QColor iconColour(const QString &name, const QPalette &palette);
 
 } // namespace das

@@ -52,8 +52,8 @@ AddRangePopover::AddRangePopover(PlanSession &session, QWidget *host)
     const Grid grid(this);
     QVBoxLayout *layout = createTitledLayout(tr("Add nodes by range"));
     auto *form = new QGridLayout;
-    form->setHorizontalSpacing(grid.g(2.0 / 3));
-    form->setVerticalSpacing(grid.g(2.0 / 5));
+    form->setHorizontalSpacing(grid.lines(2.0 / 3));
+    form->setVerticalSpacing(grid.lines(2.0 / 5));
     m_addresses = addField(form, tr("A&ddresses"), u"rangeAddressesEdit"_s, u"192.0.2.[21-27]"_s);
     setHelp(*m_addresses, tr("Enter one address per new node, or one for all."));
     m_names = addField(form, tr("Na&mes"), u"rangeNamesEdit"_s, u"das[1-7]"_s);
@@ -79,7 +79,7 @@ void AddRangePopover::openFor(Roles roles, QWidget *anchor)
         m_roles[i]->setChecked(roles.testFlag(allRoles()[i]));
     }
     refresh();
-    openAt(anchor, Grid(this).x(kRangeWidth));
+    openAt(anchor, Grid(this).chars(kRangeWidth));
     m_addresses->setFocus(Qt::PopupFocusReason);
 }
 
@@ -103,7 +103,7 @@ QLineEdit *AddRangePopover::addField(QGridLayout *form, const QString &label, co
 void AddRangePopover::addRoles(QGridLayout *form)
 {
     auto *boxes = new QHBoxLayout;
-    boxes->setSpacing(Grid(this).g());
+    boxes->setSpacing(Grid(this).lines());
     for (const NodeColumn column :
          {NodeColumn::Receiver, NodeColumn::Indexer, NodeColumn::Analyzer, NodeColumn::Dashboard}) {
         auto *box = new QCheckBox(columnTitle(column));
@@ -139,7 +139,7 @@ QLayout *AddRangePopover::buildFooter()
     footer->addWidget(m_stateIcon);
     m_state = new SecondaryLabel;
     m_state->setObjectName(u"rangeStateLabel"_s);
-    m_state->setMinimumHeight(grid.g(2)); // two lines: nothing jumps when it gets longer
+    m_state->setMinimumHeight(grid.lines(2)); // two lines: nothing jumps when it gets longer
     footer->addWidget(m_state, 1);
     QPushButton *cancel = newButton(tr("Cancel"), u"rangeCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &AddRangePopover::closeAndReturnFocus);

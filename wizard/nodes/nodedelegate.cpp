@@ -31,7 +31,7 @@ std::optional<Severity> severityOf(const QModelIndex &index)
 
 int iconSize(const QFont &font)
 {
-    return Grid(font).g(5.0 / 6);
+    return Grid(font).lines(5.0 / 6);
 }
 
 /// Returns the background colour of a cell, tinted for an error or warning and for the selection.
@@ -44,7 +44,7 @@ QColor cellBackground(const QStyleOptionViewItem &option, std::optional<Severity
         colour = severityTint(*severity, option.palette);
     if (option.state.testFlag(QStyle::State_Selected)) {
         const QColor accent = QApplication::palette().color(QPalette::Active, QPalette::Highlight);
-        colour = mix(colour, accent, isDark(option.palette) ? 0.30 : 0.16);
+        colour = mixColours(colour, accent, isDark(option.palette) ? 0.30 : 0.16);
     }
     return colour;
 }
@@ -75,7 +75,7 @@ void paintText(QPainter *painter, const QStyleOptionViewItem &option, NodeColumn
                                : option.palette.color(QPalette::Text));
     const Qt::TextElideMode elide = column == NodeColumn::Home ? Qt::ElideMiddle : Qt::ElideRight;
     const QString text =
-        inItsOrder(option.fontMetrics.elidedText(option.text, elide, rect.width()));
+        withBidiIsolates(option.fontMetrics.elidedText(option.text, elide, rect.width()));
     const Qt::Alignment alignment =
         QStyle::visualAlignment(option.direction, option.displayAlignment);
     painter->drawText(rect, static_cast<int>(alignment) | Qt::TextSingleLine, text);
@@ -89,11 +89,11 @@ void paintRoleCheckBox(QPainter *painter, const QStyleOptionViewItem &option, Ro
     const QRectF box =
         QRectF(QStyle::alignedRect(option.direction, Qt::AlignCenter, {size, size}, option.rect))
             .adjusted(0.5, 0.5, -0.5, -0.5);
-    const qreal radius = Grid(option.font).g(1.0 / 5);
+    const qreal radius = Grid(option.font).lines(1.0 / 5);
     painter->setRenderHint(QPainter::Antialiasing);
     const QColor base = option.palette.color(QPalette::Base);
     if (!isChecked) {
-        painter->setPen(boxEdge(option.palette));
+        painter->setPen(checkBoxBorderColour(option.palette));
         painter->setBrush(base);
         painter->drawRoundedRect(box, radius, radius);
         return;
@@ -119,7 +119,7 @@ void paintRoleCheckBox(QPainter *painter, const QStyleOptionViewItem &option, Ro
 
 int NodeDelegate::issueIconWidth(const QFont &font)
 {
-    return iconSize(font) + Grid(font).g(1.0 / 6);
+    return iconSize(font) + Grid(font).lines(1.0 / 6);
 }
 
 void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -131,7 +131,7 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const std::optional<Severity> severity = severityOf(index);
     painter->save();
     painter->fillRect(cell.rect, cellBackground(cell, severity));
-    const int margin = Grid(cell.font).g(1.0 / 3) + 1;
+    const int margin = Grid(cell.font).lines(1.0 / 3) + 1;
     QRect rect = cell.rect.adjusted(margin, 0, -margin, 0);
     const NodeColumn column = NodeTableModel::columnAt(index.column());
     // An issue about a node's roles marks all four role cells, but only the last shows the icon.

@@ -159,11 +159,11 @@ QWidget *NodesPage::buildToolRow()
     auto *row = new ToolRow;
     auto *tools = newLayout<QHBoxLayout>(row, 0);
     m_addButton = addToolButton(tools, m_actions->addNodeAction(), true);
-    tools->addSpacing(grid.g(1.0 / 6));
+    tools->addSpacing(grid.lines(1.0 / 6));
     m_rangeButton = addToolButton(tools, m_actions->addByRangeAction(), true);
-    tools->addSpacing(grid.g(1.0 / 6));
+    tools->addSpacing(grid.lines(1.0 / 6));
     tools->addWidget(newSeparator());
-    tools->addSpacing(grid.g(1.0 / 6));
+    tools->addSpacing(grid.lines(1.0 / 6));
     for (QAction *action : m_actions->rowActions())
         addToolButton(tools, action, false);
     QToolButton *fillButton = addToolButton(tools, m_actions->fillAction(), false);

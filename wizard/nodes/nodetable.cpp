@@ -232,13 +232,13 @@ void NodeTable::handleRowDrag(int /*logical*/, int from, int to)
 
 void NodeTable::updateMetrics()
 {
-    const int height = Grid(this).g(5.0 / 3);
+    const int height = Grid(this).lines(5.0 / 3);
     verticalHeader()->setMinimumSectionSize(height);
     verticalHeader()->setDefaultSectionSize(height);
-    verticalHeader()->setFixedWidth(Grid(this).g(2));
+    verticalHeader()->setFixedWidth(Grid(this).lines(2));
     horizontalHeader()->setFixedHeight(height);
     horizontalHeader()->setTextElideMode(Qt::ElideRight);
-    horizontalHeader()->setMinimumSectionSize(Grid(this).g(2));
+    horizontalHeader()->setMinimumSectionSize(Grid(this).lines(2));
     updateColumnWidths();
 }
 
@@ -287,7 +287,7 @@ int NodeTable::preferredWidth(NodeColumn column) const
         std::max(metrics.horizontalAdvance(columnTitle(column)),
                  metrics.horizontalAdvance(columnSampleText(column)) +
                      (reservesIconSpace(column) ? NodeDelegate::issueIconWidth(font()) : 0));
-    const int sampleWidth = textWidth + Grid(font()).g(2.0 / 3) + 4;
+    const int sampleWidth = textWidth + Grid(font()).lines(2.0 / 3) + 4;
     // Names and paths vary in length, so their columns also grow with their content.
     return m_view == NodeView::RolesAndPorts
                ? sampleWidth

@@ -207,7 +207,7 @@ void PastePopover::appendTargetRow(const QList<NodeColumn> &generatedColumns)
     for (const PasteTarget &target : std::as_const(m_paste.targets)) {
         auto *item = new QStandardItem(pasteTargetTitle(target));
         item->setData(choices, CellDelegate::ChoicesRole);
-        item->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
+        item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         cells.append(item);
     }
     const bool addsNodes = std::ranges::any_of(m_nodes, [this](const PastedNode &pastedNode) {
@@ -232,7 +232,7 @@ void PastePopover::appendNodeRow(int row, const QList<NodeColumn> &generatedColu
         QStandardItem *item = newItem(m_paste.rows[row].value(i));
         if (!isSkipped && !isNew &&
             differIn(target, pastedNode.node, existingNodes[pastedNode.index]))
-            item->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
+            item->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
         if (target == PasteTarget() || isSkipped)
             applySecondaryStyle(*item);
         cells.append(item);

@@ -179,12 +179,12 @@ void PlanPage::buildHeader()
 void PlanPage::updateMetrics()
 {
     const Grid grid(this);
-    layout()->setContentsMargins(grid.g(1.5), grid.g(1.25), grid.g(1.5), grid.g(1));
-    layout()->setSpacing(grid.g(1));
-    m_headerTextLayout->setSpacing(grid.g(1.0 / 6));
-    m_headerButtons->setSpacing(grid.g(1.0 / 2));
-    m_body->setSpacing(grid.g(1.0 / 2));
-    m_titleLabel->setFont(scaled(font(), kTitleScale, QFont::DemiBold));
+    layout()->setContentsMargins(grid.lines(1.5), grid.lines(1.25), grid.lines(1.5), grid.lines(1));
+    layout()->setSpacing(grid.lines(1));
+    m_headerTextLayout->setSpacing(grid.lines(1.0 / 6));
+    m_headerButtons->setSpacing(grid.lines(1.0 / 2));
+    m_body->setSpacing(grid.lines(1.0 / 2));
+    m_titleLabel->setFont(scaledFont(font(), kTitleScale, QFont::DemiBold));
 }
 
 } // namespace das

@@ -105,7 +105,7 @@ QLayout *PackChoice::newPathRow()
     m_sign = m_path->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
     m_sign->setVisible(false);
     m_path->setPlaceholderText(tr("The zip or folder from WSO2"));
-    m_path->setMinimumWidth(Grid(this).x(24));
+    m_path->setMinimumWidth(Grid(this).chars(24));
     connect(m_path, &QLineEdit::textChanged, this, &PackChoice::pathWasTyped);
     connect(m_path, &QLineEdit::editingFinished, this, [this] {
         if (m_typing.isActive())

@@ -16,7 +16,7 @@ namespace das {
 PackView::PackView(QWidget *parent) : QWidget(parent)
 {
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, Grid(this).g(3.0 / 5), 0, 0);
+    layout->setContentsMargins(0, Grid(this).lines(3.0 / 5), 0, 0);
     clear();
 }
 

@@ -46,11 +46,11 @@ ChangesPage::ChangesPage(PlanSession &session)
     m_splitter->setObjectName(u"changesSplitter"_s);
     m_splitter->setAccessibleName(heading());
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setHandleWidth(Grid(this).g(1.0 / 2));
+    m_splitter->setHandleWidth(Grid(this).lines(1.0 / 2));
     m_splitter->addWidget(treeSide());
     m_splitter->addWidget(diffSide());
     m_splitter->setStretchFactor(1, 1);
-    m_splitter->setSizes({Grid(this).x(kTreeWidth), Grid(this).x(2 * kTreeWidth)});
+    m_splitter->setSizes({Grid(this).chars(kTreeWidth), Grid(this).chars(2 * kTreeWidth)});
 
     m_noticeHost = new QWidget;
     m_stack = new QStackedWidget;

@@ -36,7 +36,7 @@ public:
         place.setLeft(m_free.right() + 1 - width);
         draw(text, place, font, colour);
         if (!text.isEmpty())
-            m_free.setRight(place.left() - Grid(m_option.font).g(1.0 / 2));
+            m_free.setRight(place.left() - Grid(m_option.font).lines(1.0 / 2));
     }
     /// As much of the text as fits; returns what is left for the next one.
     void drawLeft(const QString &text, const QFont &font, const QColor &colour,
@@ -46,7 +46,7 @@ public:
         const QString fitting = metrics.elidedText(text, elision, m_free.width());
         draw(fitting, m_free, font, colour);
         m_free.setLeft(m_free.left() + metrics.horizontalAdvance(fitting) +
-                       Grid(m_option.font).g(1.0 / 2));
+                       Grid(m_option.font).lines(1.0 / 2));
     }
 
 private:
@@ -57,7 +57,7 @@ private:
         const Qt::Alignment alignment =
             QStyle::visualAlignment(m_option.direction, Qt::AlignLeft) | Qt::AlignVCenter;
         m_painter.drawText(QStyle::visualRect(m_option.direction, m_option.rect, place),
-                           int(alignment) | Qt::TextSingleLine, inItsOrder(text));
+                           int(alignment) | Qt::TextSingleLine, withBidiIsolates(text));
     }
 
     QPainter &m_painter;
@@ -84,10 +84,10 @@ public:
         const Grid grid(item.font);
         const QColor strong = item.palette.color(QPalette::Active, QPalette::Text);
         const QColor pale = secondaryText(item.palette, QPalette::Base);
-        const QFont small = scaled(item.font, 0.9);
-        QRect line = item.rect.adjusted(grid.g(1.0 / 6), 0, -grid.g(1.0 / 3), 0);
+        const QFont small = scaledFont(item.font, 0.9);
+        QRect line = item.rect.adjusted(grid.lines(1.0 / 6), 0, -grid.lines(1.0 / 3), 0);
         if (isChange(index)) {
-            const int gap = grid.g(1.0 / 8);
+            const int gap = grid.lines(1.0 / 8);
             QRect first(line.left(), line.top() + gap, line.width(), line.height() / 2 - gap);
             LinePainter title(*painter, item, first);
             title.drawRight(index.data(Model::CountRole).toString(), small, pale);
@@ -98,7 +98,7 @@ public:
             const int side = style->pixelMetric(QStyle::PM_SmallIconSize);
             QRect place(line.left(), line.center().y() - side / 2, side, side);
             picture.paint(painter, QStyle::visualRect(item.direction, item.rect, place));
-            line.setLeft(place.right() + grid.g(1.0 / 3));
+            line.setLeft(place.right() + grid.lines(1.0 / 3));
             LinePainter texts(*painter, item, line);
             texts.drawRight(index.data(Model::CountRole).toString(), small, pale);
             texts.drawLeft(index.data().toString(), item.font, strong);
@@ -110,7 +110,7 @@ public:
     QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         const Grid grid(option.font);
-        return {grid.x(20), isChange(index) ? grid.g(2.3) : grid.g(1.5)};
+        return {grid.chars(20), isChange(index) ? grid.lines(2.3) : grid.lines(1.5)};
     }
 };
 
@@ -123,7 +123,7 @@ ChangeTree::ChangeTree(ChangeTreeModel &changes) : m_changes(changes)
     setObjectName(u"changesTree"_s);
     setAccessibleName(tr("Changes"));
     setHeaderHidden(true);
-    setIndentation(Grid(this).g(4.0 / 5));
+    setIndentation(Grid(this).lines(4.0 / 5));
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     followItemViewPalette(*this);

@@ -239,12 +239,12 @@ int DiffView::numberWidth() const
     int highest = 99;
     for (const Row &row : m_rows)
         highest = std::max({highest, row.before, row.after});
-    return fontMetrics().horizontalAdvance(QString::number(highest)) + 2 * Grid(this).x(0.8);
+    return fontMetrics().horizontalAdvance(QString::number(highest)) + 2 * Grid(this).chars(0.8);
 }
 
 int DiffView::gutterWidth() const
 {
-    return kBarWidth + 2 * numberWidth() + Grid(this).x(2);
+    return kBarWidth + 2 * numberWidth() + Grid(this).chars(2);
 }
 
 void DiffView::placeGutter()
@@ -289,7 +289,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
         painter.fillRect(0, row.top(), kBarWidth, row.height(),
                          palette().color(QPalette::Highlight));
     const int width = numberWidth();
-    QRect cell(kBarWidth, row.top(), width - Grid(this).x(0.8), fontMetrics().height());
+    QRect cell(kBarWidth, row.top(), width - Grid(this).chars(0.8), fontMetrics().height());
     painter.setPen(secondaryText(palette(), QPalette::Base));
     if (line.before > 0)
         painter.drawText(cell, Qt::AlignRight | Qt::AlignVCenter, QString::number(line.before));
@@ -299,7 +299,7 @@ void DiffView::paintGutterRow(QPainter &painter, const QRect &row, int number) c
     if (!isChange(line.kind))
         return;
     painter.setPen(isAdded ? passedColour(palette()) : severityColour(Severity::Error, palette()));
-    const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).x(2), cell.height());
+    const QRect sign(kBarWidth + 2 * width, row.top(), Grid(this).chars(2), cell.height());
     painter.drawText(sign, Qt::AlignCenter, isAdded ? u"+"_s : u"\u2212"_s);
 }
 

@@ -31,8 +31,8 @@ CommandBlock::CommandBlock(const QList<NodeCommand> &commands, QWidget *parent) 
 {
     const Grid grid(this);
     auto *table = newLayout<QGridLayout>(this);
-    table->setHorizontalSpacing(grid.g(1));
-    table->setVerticalSpacing(grid.g(1.0 / 6));
+    table->setHorizontalSpacing(grid.lines(1));
+    table->setVerticalSpacing(grid.lines(1.0 / 6));
     table->setColumnStretch(1, 1);
     int row = 0;
     for (const NodeCommand &command : commands) {

@@ -122,9 +122,9 @@ QWidget *StepRow::makeHead(const RunbookStep &step, int number)
 {
     const Grid grid(this);
     auto *head = new QWidget;
-    head->setFixedHeight(grid.g(2.1));
+    head->setFixedHeight(grid.lines(2.1));
     auto *row = newLayout<QHBoxLayout>(head);
-    row->setContentsMargins(grid.g(2.0 / 3), 0, grid.g(2.0 / 3), 0);
+    row->setContentsMargins(grid.lines(2.0 / 3), 0, grid.lines(2.0 / 3), 0);
     m_box = new QCheckBox;
     m_box->setObjectName(u"stepCheck%1"_s.arg(number));
     m_box->setAccessibleName(tr("%1. %2").arg(number).arg(step.title));
@@ -154,11 +154,11 @@ QWidget *StepRow::makeContent()
     auto *content = new QWidget;
     auto *layout = newLayout<QVBoxLayout>(content, 1.0 / 3);
     const QLayout *head = m_head->layout();
-    int indent = grid.g(2.0 / 3);
+    int indent = grid.lines(2.0 / 3);
     for (const int part : {0, 1}) // below the title
         indent += head->itemAt(part)->sizeHint().width() + head->spacing();
     layout->setContentsMargins(
-        readingMargins(indent, grid.g(1.0 / 3), grid.g(2.0 / 3), grid.g(1.0 / 2)));
+        directionalMargins(indent, grid.lines(1.0 / 3), grid.lines(2.0 / 3), grid.lines(1.0 / 2)));
     auto *top = newLayout<QHBoxLayout>();
     top->addWidget(new SecondaryLabel(m_step.note), 1);
     if (const qsizetype count = m_step.commands.size(); count > 1) {

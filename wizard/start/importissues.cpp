@@ -48,7 +48,7 @@ ImportIssues::ImportIssues(QWidget *host)
     setObjectName(u"readingFindings"_s);
     setAccessibleName(m_list->accessibleName());
     m_title->setObjectName(u"readingTitle"_s);
-    m_list->setMinimumHeight(Grid(this).g(kTableHeight));
+    m_list->setMinimumHeight(Grid(this).lines(kTableHeight));
     auto *layout = newLayout<QVBoxLayout>(content());
     layout->addWidget(m_title);
     layout->addWidget(m_counts);
@@ -133,7 +133,7 @@ void ImportIssues::openFor(const ImportedCluster &cluster, QWidget *anchor)
     m_tabs->setTabText(0, tr("Not managed (%1)").arg(left.size()));
     m_tabs->setTabText(1, tr("Imported (%1)").arg(taken.size()));
     m_tabs->setCurrentIndex(left.isEmpty() ? 1 : 0);
-    openAt(anchor, Grid(this).x(kTableWidth));
+    openAt(anchor, Grid(this).chars(kTableWidth));
 }
 
 void ImportIssues::showFix()

@@ -42,9 +42,9 @@ constexpr qreal kBoxRadius = 1.0 / 6;
 
 QRectF rectOf(const Box &box, const Grid &grid)
 {
-    const QPointF corner(box.column * grid.g(kColumnPitch) + 0.5,
-                         grid.g(kTopGap) + box.row * grid.g(1.52) + 0.5);
-    return {corner, QSizeF(grid.g(kBoxWidth), grid.g(1.1))};
+    const QPointF corner(box.column * grid.lines(kColumnPitch) + 0.5,
+                         grid.lines(kTopGap) + box.row * grid.lines(1.52) + 0.5);
+    return {corner, QSizeF(grid.lines(kBoxWidth), grid.lines(1.1))};
 }
 
 /// The stripe of a node with several roles has one band for each of them.
@@ -55,13 +55,13 @@ void paintStripe(QPainter &painter, const QRectF &box, const Grid &grid, Roles r
     if (bands.isEmpty())
         return;
     QPainterPath outline;
-    outline.addRoundedRect(box, grid.g(kBoxRadius), grid.g(kBoxRadius));
+    outline.addRoundedRect(box, grid.lines(kBoxRadius), grid.lines(kBoxRadius));
     painter.save();
     painter.setClipPath(outline);
     const qreal height = box.height() / static_cast<qreal>(bands.size());
     for (qsizetype i = 0; i < bands.size(); ++i)
         painter.fillRect(
-            QRectF(box.left(), box.top() + static_cast<qreal>(i) * height, grid.g(0.3), height),
+            QRectF(box.left(), box.top() + static_cast<qreal>(i) * height, grid.lines(0.3), height),
             roleColour(bands[i], palette));
     painter.restore();
 }
@@ -78,7 +78,8 @@ PatternPicture::PatternPicture(Pattern pattern, QWidget *parent)
 QSize PatternPicture::sizeHint() const
 {
     const Grid grid(this);
-    return {3 * grid.g(kColumnPitch) + grid.g(kBoxWidth) + 1, grid.g(4.6) + grid.g(kTopGap)};
+    return {3 * grid.lines(kColumnPitch) + grid.lines(kBoxWidth) + 1,
+            grid.lines(4.6) + grid.lines(kTopGap)};
 }
 
 void PatternPicture::paintEvent(QPaintEvent * /*event*/)
@@ -87,8 +88,8 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     const Grid grid(this);
     const QList<Box> boxes = boxesOf(m_pattern);
-    const QColor line = mix(palette().color(QPalette::Active, QPalette::Base),
-                            palette().color(QPalette::Active, QPalette::Text), 0.27);
+    const QColor line = mixColours(palette().color(QPalette::Active, QPalette::Base),
+                                   palette().color(QPalette::Active, QPalette::Text), 0.27);
     painter.setPen(line);
     const qreal bus = height() - 0.5;
     qreal first = width();
@@ -100,8 +101,8 @@ void PatternPicture::paintEvent(QPaintEvent * /*event*/)
         last = std::max(last, x);
     }
     painter.drawLine(QPointF(first, bus), QPointF(last, bus));
-    const qreal radius = grid.g(kBoxRadius);
-    QPen edge(boxEdge(palette()));
+    const qreal radius = grid.lines(kBoxRadius);
+    QPen edge(checkBoxBorderColour(palette()));
     if (m_pattern == Pattern::Custom)
         edge.setStyle(Qt::DashLine);
     for (const Box &box : boxes) {

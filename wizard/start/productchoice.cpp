@@ -103,7 +103,7 @@ ProductChoice::ProductChoice(PlanSession &session)
         auto *label = new QLabel(text);
         label->setBuddy(combo);
         combo->setObjectName(name);
-        combo->setFixedWidth(grid.x(width));
+        combo->setFixedWidth(grid.chars(width));
         row->addWidget(label);
         row->addWidget(combo);
     };

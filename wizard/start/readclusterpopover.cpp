@@ -83,7 +83,7 @@ void ReadClusterPopover::openWith(const QStringList &homes, QWidget *anchor)
 {
     addHomes(homes);
     if (isHidden())
-        openAt(anchor, Grid(this).x(kReadWidth));
+        openAt(anchor, Grid(this).chars(kReadWidth));
     if (!homes.isEmpty())
         m_homes->setFocus();
 }
@@ -147,7 +147,7 @@ QLayout *ReadClusterPopover::buildFooter()
     m_state->setObjectName(u"readStateLabel"_s);
     m_state->setAlignment(Qt::AlignTop);
     m_state->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_state->setMinimumHeight(grid.g(2)); // an error has two lines: nothing jumps
+    m_state->setMinimumHeight(grid.lines(2)); // an error has two lines: nothing jumps
     state->addWidget(m_state, 1);
     QPushButton *cancel = newButton(tr("Cancel"), u"readCancelButton"_s);
     connect(cancel, &QPushButton::clicked, this, &ReadClusterPopover::closeAndReturnFocus);

@@ -48,10 +48,10 @@ StartPage::StartPage(PlanSession &session)
                tr("Choose a product and a deployment pattern, or open an existing plan."))
 {
     const Grid grid(this);
-    body()->addSpacing(grid.g(4.3)); // until addRest()
-    body()->addSpacing(grid.g(1.0 / 2));
+    body()->addSpacing(grid.lines(4.3)); // until addRest()
+    body()->addSpacing(grid.lines(1.0 / 2));
     addCards();
-    body()->addSpacing(grid.g(2.0 / 5));
+    body()->addSpacing(grid.lines(2.0 / 5));
     m_sample = new QCheckBox(tr("Fill in &sample values (7 nodes)"));
     m_sample->setObjectName(u"sampleValuesCheck"_s);
     connect(m_sample, &QCheckBox::clicked, this, &StartPage::fillIn);
@@ -159,7 +159,7 @@ void StartPage::addRest()
         return;
     delete body()->takeAt(body()->count() - 1);
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));
-    body()->addSpacing(Grid(this).g(1.25));
+    body()->addSpacing(Grid(this).lines(1.25));
     addReading();
     addRecentPlans();
     body()->addStretch(1);
@@ -194,7 +194,7 @@ void StartPage::addCards()
     const auto add = [this](Pattern pattern, const QString &title, const QString &explanation) {
         auto *card = new ChoiceCard(title, explanation, patternName(pattern) + u"Radio"_s,
                                     new PatternPicture(pattern));
-        card->setMinimumHeight(Grid(this).g(12.65));
+        card->setMinimumHeight(Grid(this).lines(12.65));
         connect(card, &ChoiceCard::chosen, this, [this, pattern] { choosePattern(pattern); });
         m_cards.insert(pattern, card);
     };
@@ -212,7 +212,7 @@ void StartPage::addReading()
     m_reading = new QWidget;
     m_reading->setObjectName(u"reading"_s);
     auto *layout = new QVBoxLayout(m_reading);
-    layout->setContentsMargins(0, 0, 0, grid.g());
+    layout->setContentsMargins(0, 0, 0, grid.lines());
     auto *panel = new Panel;
     layout->addWidget(panel);
     auto *row = newLayout<QHBoxLayout>(panel);

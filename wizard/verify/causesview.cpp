@@ -53,7 +53,7 @@ CausesView::CausesView(QWidget *parent) : ContentArea(new QWidget, parent)
     setObjectName(u"causesView"_s);
     setAccessibleName(tr("Issues in the logs"));
     setFrameShape(QFrame::StyledPanel);
-    setMaximumHeight(Grid(this).g(kMaxHeight));
+    setMaximumHeight(Grid(this).lines(kMaxHeight));
     hide();
 }
 

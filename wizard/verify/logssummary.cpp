@@ -32,10 +32,10 @@ LogsSummary::LogsSummary(QWidget *parent)
     const Grid grid(this);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto *row = new QHBoxLayout(this);
-    row->setSpacing(grid.g(1.0 / 2));
+    row->setSpacing(grid.lines(1.0 / 2));
     m_icon->setObjectName(u"verifyIcon"_s);
     m_icon->setAlignedToFirstLine(false);
-    m_icon->setIconSize(grid.g(1.2));
+    m_icon->setIconSize(grid.lines(1.2));
     QSizePolicy keepsPlace = m_icon->sizePolicy();
     keepsPlace.setRetainSizeWhenHidden(true);
     m_icon->setSizePolicy(keepsPlace);
@@ -49,7 +49,7 @@ LogsSummary::LogsSummary(QWidget *parent)
     m_bar->setAccessibleName(tr("Logs read"));
     m_bar->setTextVisible(false);
     m_bar->setRange(0, kThousand);
-    m_bar->setFixedSize(grid.x(kProgressWidth), grid.g(2.0 / 3));
+    m_bar->setFixedSize(grid.chars(kProgressWidth), grid.lines(2.0 / 3));
     auto *top = newLayout<QHBoxLayout>(nullptr, 1);
     top->addWidget(m_headline, 1);
     top->addWidget(m_bar);

@@ -73,7 +73,7 @@ void CellDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelInd
         option->textElideMode = Qt::ElideRight;
     if (index.data(ChoicesRole).toStringList().isEmpty())
         return;
-    const int iconSize = Grid(option->font).g(2.0 / 3);
+    const int iconSize = Grid(option->font).lines(2.0 / 3);
     option->features |= QStyleOptionViewItem::HasDecoration;
     option->icon = icon(u"chevrondown"_s);
     option->decorationSize = {iconSize, iconSize};

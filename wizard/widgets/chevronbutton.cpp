@@ -27,14 +27,14 @@ QSize ChevronButton::sizeHint() const
     const Grid grid(QApplication::font());
     const QFontMetrics metrics(font());
     // Add one pixel because the text width is rounded, and rounding down would elide the text.
-    return {metrics.horizontalAdvance(text()) + 1 + 2 * grid.g(1.0 / 3) + grid.g(1.0 / 3) +
+    return {metrics.horizontalAdvance(text()) + 1 + 2 * grid.lines(1.0 / 3) + grid.lines(1.0 / 3) +
                 kChevronSize,
-            std::max(metrics.height(), kChevronSize) + grid.g(1.0 / 3)};
+            std::max(metrics.height(), kChevronSize) + grid.lines(1.0 / 3)};
 }
 
 QSize ChevronButton::minimumSizeHint() const
 {
-    return {Grid(QApplication::font()).g(4), sizeHint().height()};
+    return {Grid(QApplication::font()).lines(4), sizeHint().height()};
 }
 
 void ChevronButton::paintEvent(QPaintEvent * /*event*/)
@@ -42,7 +42,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const Grid grid(QApplication::font());
-    const qreal radius = grid.g(1.0 / 6);
+    const qreal radius = grid.lines(1.0 / 6);
     if (isEnabled() && (underMouse() || isDown())) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(isDown() ? selectionTint(palette()) : hoverTint(palette()));
@@ -53,7 +53,7 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), radius, radius);
     }
-    const int gap = grid.g(1.0 / 3);
+    const int gap = grid.lines(1.0 / 3);
     const int availableWidth = width() - 3 * gap - kChevronSize;
     const QFontMetrics metrics(font());
     const QString elidedText = metrics.elidedText(text(), Qt::ElideMiddle, availableWidth);

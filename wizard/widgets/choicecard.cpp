@@ -20,21 +20,21 @@ ChoiceCard::ChoiceCard(const QString &title, const QString &explanation, const Q
 {
     const Grid grid(this);
     m_button->setObjectName(objectName);
-    m_button->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
+    m_button->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
     m_button->setAccessibleDescription(explanation);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(1, 1, 1, 1); // Leave room for the border.
-    layout->setSpacing(grid.g(1.0 / 3));
+    layout->setSpacing(grid.lines(1.0 / 3));
     if (picture != nullptr) {
         layout->addWidget(picture);
-        layout->addSpacing(grid.g(3.0 / 5));
+        layout->addSpacing(grid.lines(3.0 / 5));
     }
     layout->addWidget(m_button);
     auto *explanationLabel = new SecondaryLabel(explanation);
     const QStyle *widgetStyle = style();
     const int indent = widgetStyle->pixelMetric(QStyle::PM_ExclusiveIndicatorWidth) +
                        widgetStyle->pixelMetric(QStyle::PM_RadioButtonLabelSpacing);
-    explanationLabel->setContentsMargins(readingMargins(indent, 0, 0, 0));
+    explanationLabel->setContentsMargins(directionalMargins(indent, 0, 0, 0));
     explanationLabel->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     layout->addWidget(explanationLabel);
     layout->addStretch();

@@ -32,7 +32,7 @@ QSize ContentArea::sizeHint() const
 
 QSize ContentArea::minimumSizeHint() const
 {
-    return {0, std::min(sizeHint().height(), Grid(this).g(4))};
+    return {0, std::min(sizeHint().height(), Grid(this).lines(4))};
 }
 
 void ContentArea::resizeEvent(QResizeEvent *event)

@@ -105,7 +105,7 @@ QWidget *newSeparator()
 {
     auto *line = new Separator;
     const Grid grid(line);
-    line->setFixedSize(grid.g(2.0 / 3), grid.g(5.0 / 4));
+    line->setFixedSize(grid.lines(2.0 / 3), grid.lines(5.0 / 4));
     return line;
 }
 
@@ -113,7 +113,7 @@ QLabel *newHeading(const QString &text, qreal scale)
 {
     auto *heading = new QLabel(text);
     heading->setTextFormat(Qt::PlainText);
-    heading->setFont(scaled(QApplication::font(), scale, QFont::DemiBold));
+    heading->setFont(scaledFont(QApplication::font(), scale, QFont::DemiBold));
     return heading;
 }
 
@@ -133,7 +133,7 @@ void paintCard(QPainter &painter, const QWidget &widget, const QRect &rect, cons
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(borderPen);
     painter.setBrush(fill);
-    const qreal radius = Grid(&widget).g(1.0 / 5);
+    const qreal radius = Grid(&widget).lines(1.0 / 5);
     const qreal inset = borderPen.widthF() / 2;
     painter.drawRoundedRect(QRectF(rect).adjusted(inset, inset, -inset, -inset), radius, radius);
 }

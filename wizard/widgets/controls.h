@@ -49,7 +49,7 @@ Layout *newLayout(QWidget *parent = nullptr, qreal spacing = 1.0 / 2)
 {
     auto *layout = new Layout(parent);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(Grid(QApplication::font()).g(spacing));
+    layout->setSpacing(Grid(QApplication::font()).lines(spacing));
     return layout;
 }
 

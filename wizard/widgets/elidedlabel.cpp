@@ -18,7 +18,7 @@ ElidedLabel::ElidedLabel(int maxLines, TextColour textColour, QFont::Weight weig
       m_textColour(textColour)
 {
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    setFont(scaled(QApplication::font(), 1, weight));
+    setFont(scaledFont(QApplication::font(), 1, weight));
 }
 
 void ElidedLabel::setText(const QString &text, const QString &toolTip)
@@ -40,7 +40,7 @@ QSize ElidedLabel::sizeHint() const
 QSize ElidedLabel::minimumSizeHint() const
 {
     const QSize preferredSize = sizeHint();
-    return {std::min(preferredSize.width(), Grid(this).x(4)), preferredSize.height()};
+    return {std::min(preferredSize.width(), Grid(this).chars(4)), preferredSize.height()};
 }
 
 void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
@@ -54,7 +54,7 @@ void ElidedLabel::paintEvent(QPaintEvent * /*event*/)
     for (const QString &line : visibleLines()) {
         painter.drawText(QRect(0, top, width(), height),
                          Qt::AlignLeading | Qt::AlignVCenter | Qt::TextSingleLine,
-                         inItsOrder(line));
+                         withBidiIsolates(line));
         top += height;
     }
 }

@@ -20,7 +20,7 @@ EmptyState::EmptyState(const QString &iconName, const QString &headline, const Q
 {
     const Grid grid(this);
     auto *layout = new QVBoxLayout(this);
-    layout->setSpacing(grid.g(1.0 / 3));
+    layout->setSpacing(grid.lines(1.0 / 3));
     layout->addStretch();
     auto *stateIcon = new StateIcon(iconName);
     stateIcon->setAlignedToFirstLine(false);
@@ -34,7 +34,7 @@ EmptyState::EmptyState(const QString &iconName, const QString &headline, const Q
     row->addStretch();
     row->addLayout(m_buttons);
     row->addStretch();
-    layout->addSpacing(grid.g(1.0 / 3));
+    layout->addSpacing(grid.lines(1.0 / 3));
     layout->addLayout(row);
     layout->addStretch();
     viewport->installEventFilter(this);

@@ -22,7 +22,7 @@ QString wrappedForToolTip(const QString &text)
     QStringList lines;
     layout.beginLayout();
     for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(Grid(font).x(kToolTipWidthChars));
+        line.setLineWidth(Grid(font).chars(kToolTipWidthChars));
         lines.append(text.mid(line.textStart(), line.textLength()).trimmed());
     }
     layout.endLayout();

@@ -21,12 +21,12 @@ FieldIssue::FieldIssue(QWidget *parent)
       m_fixButton(newButton({}, {}))
 {
     auto *layout = new QHBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, Grid(this).g(1.0 / 6));
-    layout->setSpacing(Grid(this).g(1.0 / 2));
+    layout->setContentsMargins(0, 0, 0, Grid(this).lines(1.0 / 6));
+    layout->setSpacing(Grid(this).lines(1.0 / 2));
     m_text->setWordWrap(true);
     m_text->setTextFormat(Qt::PlainText);
     // Align the first line of text and the icon with the vertical centre of the fix button.
-    const int topMargin = std::max(0, (m_fixButton->sizeHint().height() - Grid(this).g()) / 2);
+    const int topMargin = std::max(0, (m_fixButton->sizeHint().height() - Grid(this).lines()) / 2);
     auto *iconColumn = new QVBoxLayout;
     iconColumn->setContentsMargins(0, topMargin, 0, 0);
     iconColumn->addWidget(m_icon);

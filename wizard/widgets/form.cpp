@@ -27,7 +27,7 @@ Form::Form(PlanSession &session, QWidget *parent) : QScrollArea(parent), m_sessi
     auto *content = new QWidget;
     m_rowsLayout = newLayout<QVBoxLayout>(content, 2.0 / 5);
     m_rowsLayout->addStretch();
-    content->setMaximumWidth(Grid(this).g(kMaxFormWidthLines));
+    content->setMaximumWidth(Grid(this).lines(kMaxFormWidthLines));
     setWidget(content);
     content->setAutoFillBackground(false);
     m_issueTimer.setSingleShot(true);
@@ -48,8 +48,9 @@ FormRow *Form::addRow()
 int Form::labelColumnWidth() const
 {
     const Grid grid(this);
-    return qBound(grid.x(kMinLabelColumnChars), m_widestLabelWidth, grid.x(kMaxLabelColumnChars)) +
-           grid.g(2.0 / 3);
+    return qBound(grid.chars(kMinLabelColumnChars), m_widestLabelWidth,
+                  grid.chars(kMaxLabelColumnChars)) +
+           grid.lines(2.0 / 3);
 }
 
 void Form::widenLabelColumnFor(const QLabel &label)
@@ -65,7 +66,7 @@ void Form::widenLabelColumnFor(const QLabel &label)
 QLabel *Form::addHeading(const QString &text)
 {
     QLabel *label = newHeading(text);
-    label->setContentsMargins(0, Grid(this).g(3.0 / 5), 0, 0);
+    label->setContentsMargins(0, Grid(this).lines(3.0 / 5), 0, 0);
     addWidget(label);
     return label;
 }
@@ -82,7 +83,7 @@ void Form::addLayout(QLayout *layout)
 
 void Form::addGap()
 {
-    m_rowsLayout->insertSpacing(m_rowsLayout->count() - 1, Grid(this).g(3.0 / 5));
+    m_rowsLayout->insertSpacing(m_rowsLayout->count() - 1, Grid(this).lines(3.0 / 5));
 }
 
 void Form::load(const ClusterPlan &plan)
@@ -144,7 +145,7 @@ QSize Form::minimumSizeHint() const
 {
     // The form cannot scroll horizontally, so it must be at least as wide as its content.
     const int width = widget()->minimumSizeHint().width() + verticalScrollBar()->sizeHint().width();
-    return {width, Grid(this).g(4)};
+    return {width, Grid(this).lines(4)};
 }
 
 void Form::scheduleIssueUpdate()

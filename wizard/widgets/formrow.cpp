@@ -59,15 +59,15 @@ FormRow::FormRow(Form &form) : m_form(form)
     const Grid grid(this);
     auto *column = newLayout<QVBoxLayout>(this, 2.0 / 5);
     m_fieldLayout = new QHBoxLayout;
-    m_fieldLayout->setSpacing(grid.g(1.0 / 2));
+    m_fieldLayout->setSpacing(grid.lines(1.0 / 2));
     m_fieldLayout->addStretch(1);
     column->addLayout(m_fieldLayout);
     m_belowLayout = new QVBoxLayout;
-    m_belowLayout->setSpacing(grid.g(2.0 / 5));
-    m_belowLayout->setContentsMargins(readingMargins(form.labelColumnWidth(), 0, 0, 0));
+    m_belowLayout->setSpacing(grid.lines(2.0 / 5));
+    m_belowLayout->setContentsMargins(directionalMargins(form.labelColumnWidth(), 0, 0, 0));
     column->addLayout(m_belowLayout);
     m_explanation = new SecondaryLabel;
-    m_explanation->setContentsMargins(0, 0, 0, grid.g(1.0 / 3));
+    m_explanation->setContentsMargins(0, 0, 0, grid.lines(1.0 / 3));
     m_explanation->hide();
     m_belowLayout->addWidget(m_explanation);
 }
@@ -273,7 +273,7 @@ void FormRow::addField(const QString &label, QWidget *field, const QString &fiel
         }
         m_fieldLayout->insertWidget(position, text);
         if (!isFirst)
-            m_fieldLayout->insertSpacing(position, Grid(this).g(1.0 / 2));
+            m_fieldLayout->insertSpacing(position, Grid(this).lines(1.0 / 2));
     }
     if (field->accessibleName().isEmpty())
         field->setAccessibleName(withoutMnemonic(label));
@@ -336,12 +336,12 @@ void FormRow::updateMetrics()
         // Subtract the spacing that the layout adds between the label and the field.
         m_firstLabel->setFixedWidth(m_form.labelColumnWidth() - m_fieldLayout->spacing());
     }
-    m_belowLayout->setContentsMargins(readingMargins(m_form.labelColumnWidth(), 0, 0, 0));
+    m_belowLayout->setContentsMargins(directionalMargins(m_form.labelColumnWidth(), 0, 0, 0));
     for (const Binding &binding : std::as_const(m_bindings)) {
         if (binding.width <= 0)
             continue;
         // Limit only the maximum width, so that the field can shrink in a narrow window.
-        binding.field->setMaximumWidth(Grid(this).x(binding.width));
+        binding.field->setMaximumWidth(Grid(this).chars(binding.width));
         binding.field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     }
 }

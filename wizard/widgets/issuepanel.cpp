@@ -19,9 +19,9 @@ IssuePanel::IssuePanel(const Issue &issue, Shape shape) : m_severity(issue.sever
 {
     const Grid grid(this);
     auto *layout = newLayout<QHBoxLayout>(this);
-    const int verticalMargin = shape == Shape::SingleLine ? 0 : grid.g(1.0 / 2);
-    layout->setContentsMargins(
-        readingMargins(grid.g(2.0 / 3), verticalMargin, grid.g(1.0 / 2), verticalMargin));
+    const int verticalMargin = shape == Shape::SingleLine ? 0 : grid.lines(1.0 / 2);
+    layout->setContentsMargins(directionalMargins(grid.lines(2.0 / 3), verticalMargin,
+                                                  grid.lines(1.0 / 2), verticalMargin));
     const QString detail = withAdvice(issue.detail, issue.fix);
     if (shape == Shape::SingleLine)
         buildSingleLineContent(issue, detail);

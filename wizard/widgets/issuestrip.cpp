@@ -76,13 +76,13 @@ void IssueStrip::collapseToMakeRoomFor(QTableView &table)
 
 QSize IssueStrip::sizeHint() const
 {
-    const int width = Grid(this).x(60);
+    const int width = Grid(this).chars(60);
     return {width, heightForWidth(width)};
 }
 
 QSize IssueStrip::minimumSizeHint() const
 {
-    return {0, Grid(this).g(2)};
+    return {0, Grid(this).lines(2)};
 }
 
 int IssueStrip::heightForWidth(int width) const
@@ -111,7 +111,7 @@ bool IssueStrip::isCollapsed() const
 
 int IssueStrip::collapsedHeight() const
 {
-    return Grid(this).g(5.0 / 3) + 4;
+    return Grid(this).lines(5.0 / 3) + 4;
 }
 
 /// Returns the height in pixels of the strip when it is not collapsed. The strip has no layout of
@@ -130,7 +130,7 @@ int IssueStrip::expandedHeight(int width) const
                                            : row->sizeHint().height();
     }
     if (m_showsAll)
-        height += Grid(this).g(2); // Keep the height of the removed "4 more" button.
+        height += Grid(this).lines(2); // Keep the height of the removed "4 more" button.
     return height;
 }
 
@@ -209,7 +209,7 @@ void IssueStrip::rebuild()
             newButton(tr("%n more", nullptr, static_cast<int>(issues.size() - shownCount)),
                       u"moreFindingsButton"_s);
         moreButton->setFlat(true);
-        moreButton->setFixedHeight(Grid(this).g(2));
+        moreButton->setFixedHeight(Grid(this).lines(2));
         connect(
             moreButton, &QPushButton::clicked, this,
             [this] {
@@ -264,7 +264,7 @@ void IssueStrip::openIssuePopover()
     }
     m_popoverStrip->m_showsAll = true;
     m_popoverStrip->setExtraIssues(m_extraIssues);
-    m_popover->openAt(this, Grid(this).x(kPopoverWidthChars));
+    m_popover->openAt(this, Grid(this).chars(kPopoverWidthChars));
 }
 
 /// Moves the rows directly after the strip in the tab order. Qt would otherwise put newly created

@@ -23,7 +23,7 @@ namespace {
 class WrappedText {
 public:
     WrappedText(const QString &text, const QFont &font, int width, Qt::LayoutDirection direction)
-        : m_layout(inItsOrder(text), font)
+        : m_layout(withBidiIsolates(text), font)
     {
         QTextOption option;
         option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
@@ -53,16 +53,17 @@ private:
 struct RowLayout {
     RowLayout(const IssueRow &row, const QFont &font, int width, Qt::LayoutDirection direction)
         : grid(font),
-          textLeft(grid.g(2.0 / 3) + (row.icon.isEmpty() ? 0 : iconSize() + grid.g(1.0 / 2))),
-          textWidth(qMax(grid.x(10), width - textLeft - grid.g(2.0 / 3))),
-          title(row.title, scaled(font, 1, QFont::DemiBold), textWidth, direction),
+          textLeft(grid.lines(2.0 / 3) +
+                   (row.icon.isEmpty() ? 0 : iconSize() + grid.lines(1.0 / 2))),
+          textWidth(qMax(grid.chars(10), width - textLeft - grid.lines(2.0 / 3))),
+          title(row.title, scaledFont(font, 1, QFont::DemiBold), textWidth, direction),
           detail(row.detail, font, textWidth, direction),
-          location(row.location, scaled(font, 0.9), textWidth, direction)
+          location(row.location, scaledFont(font, 0.9), textWidth, direction)
     {
     }
 
     static int iconSize() { return QApplication::style()->pixelMetric(QStyle::PM_SmallIconSize); }
-    int gap() const { return grid.g(1.0 / 2); }
+    int gap() const { return grid.lines(1.0 / 2); }
     int height() const
     {
         return gap() + title.height() + detail.height() + location.height() + gap();
@@ -96,8 +97,8 @@ public:
         paintBackground(painter, option, row, index.row() == 0);
         const int iconSize = RowLayout::iconSize();
         const int top = option.rect.top() + layout.gap();
-        const QRect iconRect(option.rect.left() + layout.grid.g(2.0 / 3),
-                             top + qMax(0, (layout.grid.g() - iconSize + 1) / 2), iconSize,
+        const QRect iconRect(option.rect.left() + layout.grid.lines(2.0 / 3),
+                             top + qMax(0, (layout.grid.lines() - iconSize + 1) / 2), iconSize,
                              iconSize);
         if (!row.icon.isEmpty())
             icon(row.icon).paint(painter,

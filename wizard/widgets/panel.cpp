@@ -39,8 +39,8 @@ void Panel::changeEvent(QEvent *event)
 void Panel::updateMetrics()
 {
     const Grid grid(this);
-    const int horizontalMargin = grid.g(2.0 / 3);
-    const int verticalMargin = grid.g(1.0 / 2);
+    const int horizontalMargin = grid.lines(2.0 / 3);
+    const int verticalMargin = grid.lines(1.0 / 2);
     setContentsMargins(horizontalMargin, verticalMargin, horizontalMargin, verticalMargin);
 }
 

@@ -31,7 +31,8 @@ PathList::PathList(const QString &id, int visibleRows, const PathListTexts &text
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setUniformItemSizes(true);
     m_list->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    m_list->setFixedHeight(visibleRows * Grid(this).g(kRowHeightLines) + 2 * m_list->frameWidth());
+    m_list->setFixedHeight(visibleRows * Grid(this).lines(kRowHeightLines) +
+                           2 * m_list->frameWidth());
     followItemViewPalette(*m_list);
     auto *layout = newLayout<QHBoxLayout>(this);
     layout->addWidget(m_list, 1);
@@ -74,7 +75,7 @@ void PathList::setPaths(const QStringList &paths)
         if (!m_iconName.isEmpty())
             item->setIcon(icon(m_iconName));
         item->setToolTip(path);
-        item->setSizeHint({0, Grid(this).g(kRowHeightLines)});
+        item->setSizeHint({0, Grid(this).lines(kRowHeightLines)});
     }
 }
 

@@ -95,14 +95,14 @@ QSize PlanTable::sizeHint() const
 
 QSize PlanTable::minimumSizeHint() const
 {
-    return {Grid(this).x(30), heightForRows(m_minimumRows)};
+    return {Grid(this).chars(30), heightForRows(m_minimumRows)};
 }
 
 int PlanTable::sizeHintForColumn(int column) const
 {
     const Grid grid(this);
-    return std::max(QTableView::sizeHintForColumn(column) + grid.g(1),
-                    grid.x(m_minimumColumnWidths.value(column, 0)));
+    return std::max(QTableView::sizeHintForColumn(column) + grid.lines(1),
+                    grid.chars(m_minimumColumnWidths.value(column, 0)));
 }
 
 void PlanTable::keyPressEvent(QKeyEvent *event)
@@ -152,7 +152,7 @@ int PlanTable::heightForRows(int rows) const
 
 void PlanTable::updateMetrics()
 {
-    const int rowHeight = Grid(this).g(5.0 / 3);
+    const int rowHeight = Grid(this).lines(5.0 / 3);
     verticalHeader()->setMinimumSectionSize(rowHeight);
     verticalHeader()->setDefaultSectionSize(rowHeight);
     horizontalHeader()->setFixedHeight(rowHeight);

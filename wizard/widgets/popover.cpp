@@ -33,7 +33,8 @@ Popover::Popover(QWidget *host) : QFrame(host), m_content(new QWidget)
     layout->setContentsMargins(kShadowRings, kShadowRings, kShadowRings, kShadowRings);
     layout->addWidget(m_content);
     const Grid grid(this);
-    m_content->setContentsMargins(grid.g(), grid.g(3.0 / 4), grid.g(), grid.g(3.0 / 4));
+    m_content->setContentsMargins(grid.lines(), grid.lines(3.0 / 4), grid.lines(),
+                                  grid.lines(3.0 / 4));
 }
 
 QVBoxLayout *Popover::createTitledLayout(const QString &title)
@@ -121,7 +122,7 @@ void Popover::paintEvent(QPaintEvent * /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(QColor(0, 0, 0, isDark(palette()) ? 13 : 5));
-    const qreal radius = Grid(this).g(1.0 / 5);
+    const qreal radius = Grid(this).lines(1.0 / 5);
     for (int ring = 0; ring < kShadowRings; ++ring)
         painter.drawRoundedRect(rect().adjusted(ring, ring, -ring, -ring),
                                 radius + kShadowRings - ring, radius + kShadowRings - ring);

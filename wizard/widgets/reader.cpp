@@ -70,7 +70,7 @@ QTextBrowser *openTextViewer(QWidget *window, const QString &title)
     layout->addWidget(view);
     layout->addWidget(buttons);
     const Grid grid(dialog);
-    dialog->resize(grid.x(kViewerWidthChars), grid.g(kViewerHeightLines));
+    dialog->resize(grid.chars(kViewerWidthChars), grid.lines(kViewerHeightLines));
     dialog->open();
     return view;
 }

@@ -17,7 +17,7 @@ SecondaryLabel::SecondaryLabel(const QString &text, QWidget *parent) : QLabel(te
 
 void SecondaryLabel::setScale(qreal scale)
 {
-    setFont(scaled(QApplication::font(), scale));
+    setFont(scaledFont(QApplication::font(), scale));
 }
 
 void SecondaryLabel::setSecondary(bool on)

@@ -50,7 +50,8 @@ SidePanel::SidePanel(StepModel &steps, QUndoStack &undoStack, QMenu *planMenu, Q
     setObjectName(u"sidePanel"_s);
     setBackgroundRole(QPalette::Base);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(readingMargins(0, 0, 1, 0)); // Leave room for the separator line.
+    layout->setContentsMargins(
+        directionalMargins(0, 0, 1, 0)); // Leave room for the separator line.
     layout->setSpacing(0);
     layout->addWidget(createHeader(undoStack, planMenu));
     layout->addWidget(m_stepList, 1);
@@ -111,14 +112,14 @@ QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
     const Grid grid(QApplication::font());
     auto *header = new QWidget;
     auto *column = new QVBoxLayout(header);
-    column->setContentsMargins(
-        readingMargins(grid.g(5.0 / 9), grid.g(3.0 / 5), grid.g(1.0 / 3), grid.g(1.0 / 3)));
-    column->setSpacing(grid.g(1.0 / 9));
+    column->setContentsMargins(directionalMargins(grid.lines(5.0 / 9), grid.lines(3.0 / 5),
+                                                  grid.lines(1.0 / 3), grid.lines(1.0 / 3)));
+    column->setSpacing(grid.lines(1.0 / 9));
     auto *row = new QHBoxLayout;
     row->setSpacing(0);
     m_planButton = new ChevronButton(Qt::DownArrow);
     m_planButton->setObjectName(u"planButton"_s);
-    m_planButton->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
+    m_planButton->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
     connect(m_planButton, &QToolButton::clicked, this, [this, planMenu] {
         planMenu->popup(m_planButton->mapToGlobal(QPoint(0, m_planButton->height())));
     });
@@ -133,7 +134,7 @@ QWidget *SidePanel::createHeader(QUndoStack &undoStack, QMenu *planMenu)
     m_saveStateLabel->setObjectName(u"planState"_s);
     m_saveStateLabel->setScale(0.9);
     m_saveStateLabel->setWordWrap(false);
-    m_saveStateLabel->setContentsMargins(readingMargins(grid.g(1.0 / 3), 0, 0, 0));
+    m_saveStateLabel->setContentsMargins(directionalMargins(grid.lines(1.0 / 3), 0, 0, 0));
     column->addWidget(m_saveStateLabel);
     return header;
 }
@@ -143,7 +144,8 @@ QWidget *SidePanel::createFooter()
     const Grid grid(QApplication::font());
     auto *footer = new QWidget;
     auto *row = new QHBoxLayout(footer);
-    row->setContentsMargins(readingMargins(16, grid.g(1.0 / 3), grid.g(1.0 / 6), grid.g(2.0 / 3)));
+    row->setContentsMargins(
+        directionalMargins(16, grid.lines(1.0 / 3), grid.lines(1.0 / 6), grid.lines(2.0 / 3)));
     row->setSpacing(0);
     for (const QString &name : {u"error"_s, u"warning"_s, u"hint"_s}) {
         auto *severityIcon = new StateIcon(name);
@@ -155,14 +157,15 @@ QWidget *SidePanel::createFooter()
         count->setObjectName(name + u"Count"_s);
         count->setScale(0.9);
         count->setWordWrap(false);
-        count->setContentsMargins(readingMargins(grid.g(1.0 / 6), 0, grid.g(1.0 / 6), 0));
+        count->setContentsMargins(
+            directionalMargins(grid.lines(1.0 / 6), 0, grid.lines(1.0 / 6), 0));
         row->addWidget(count);
         m_countLabels.append(count);
     }
     row->addStretch();
     m_issuesButton = new ChevronButton(Qt::RightArrow);
     m_issuesButton->setObjectName(u"allFindingsButton"_s);
-    m_issuesButton->setFont(scaled(QApplication::font(), 0.9));
+    m_issuesButton->setFont(scaledFont(QApplication::font(), 0.9));
     m_issuesButton->setText(tr("All issues"));
     connect(m_issuesButton, &QToolButton::clicked, this, &SidePanel::allIssuesRequested);
     row->addWidget(m_issuesButton);
@@ -171,13 +174,13 @@ QWidget *SidePanel::createFooter()
 
 void SidePanel::measureSteps()
 {
-    const QFontMetrics metrics(scaled(QApplication::font(), 1, QFont::DemiBold));
+    const QFontMetrics metrics(scaledFont(QApplication::font(), 1, QFont::DemiBold));
     int widestTitle = metrics.horizontalAdvance(tr("Deployment synchronizer"));
     for (int row = 0; row < m_steps.rowCount(); ++row)
         widestTitle =
             std::max(widestTitle, metrics.horizontalAdvance(m_steps.index(row).data().toString()));
     constexpr int kStepIconWidth = 20;
-    m_stepsWidth = widestTitle + kStepIconWidth + Grid(QApplication::font()).g(7.0 / 3);
+    m_stepsWidth = widestTitle + kStepIconWidth + Grid(QApplication::font()).lines(7.0 / 3);
     applyWidth();
 }
 

@@ -26,7 +26,7 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const QRect cell = item.rect.adjusted(margin, 0, -margin, 0);
     const QRect iconRect(cell.left(), cell.top() + (cell.height() - iconSize) / 2, iconSize,
                          iconSize);
-    const QRect textRect = cell.adjusted(iconSize + Grid(item.font).g(1.0 / 2), 0, 0, 0);
+    const QRect textRect = cell.adjusted(iconSize + Grid(item.font).lines(1.0 / 2), 0, 0, 0);
     const QString iconName = index.data(IconRole).toString();
     if (!iconName.isEmpty())
         paintStateIcon(*painter, QStyle::visualRect(item.direction, item.rect, iconRect), iconName,
@@ -39,7 +39,7 @@ void StateDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->drawText(
         QStyle::visualRect(item.direction, item.rect, textRect),
         static_cast<int>(alignment) | Qt::TextSingleLine,
-        inItsOrder(item.fontMetrics.elidedText(text, Qt::ElideRight, textRect.width())));
+        withBidiIsolates(item.fontMetrics.elidedText(text, Qt::ElideRight, textRect.width())));
     painter->restore();
 }
 
@@ -47,7 +47,7 @@ QSize StateDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIn
 {
     const QSize textSize = QStyledItemDelegate::sizeHint(option, index);
     const int iconSize = QApplication::style()->pixelMetric(QStyle::PM_SmallIconSize);
-    return {textSize.width() + iconSize + Grid(option.font).g(1.0 / 2), textSize.height()};
+    return {textSize.width() + iconSize + Grid(option.font).lines(1.0 / 2), textSize.height()};
 }
 
 } // namespace das

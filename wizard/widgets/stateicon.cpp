@@ -117,7 +117,8 @@ void StateIcon::setAlignedToFirstLine(bool on)
 QSize StateIcon::sizeHint() const
 {
     const int size = m_size > 0 ? m_size : style()->pixelMetric(QStyle::PM_SmallIconSize);
-    const int topGap = m_isAlignedToFirstLine ? std::max(0, (Grid(this).g() - size + 1) / 2) : 0;
+    const int topGap =
+        m_isAlignedToFirstLine ? std::max(0, (Grid(this).lines() - size + 1) / 2) : 0;
     return {size, size + topGap};
 }
 

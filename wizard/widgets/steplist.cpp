@@ -21,16 +21,18 @@ struct StepGeometry {
     explicit StepGeometry(const QRect &row)
     {
         const Grid grid(QApplication::font());
-        highlight = row.adjusted(grid.g(1.0 / 3), 0, -grid.g(1.0 / 3), 0);
+        highlight = row.adjusted(grid.lines(1.0 / 3), 0, -grid.lines(1.0 / 3), 0);
         currentMarker = QRect(highlight.left(), highlight.top() + highlight.height() / 7, 3,
                               highlight.height() - 2 * (highlight.height() / 7));
         const int iconSize = 16;
-        icon = QRect(row.left() + iconSize, row.top() + grid.g(1.0 / 6) + (grid.g() - iconSize) / 2,
-                     iconSize, iconSize);
-        title = QRect(icon.right() + 1 + grid.g(1.0 / 2), row.top() + grid.g(1.0 / 6), 0, grid.g());
-        title.setRight(row.right() - grid.g(1.0 / 3));
-        summary = title.translated(0, grid.g());
-        summary.setHeight(Grid(scaled(QApplication::font(), 0.9)).g());
+        icon = QRect(row.left() + iconSize,
+                     row.top() + grid.lines(1.0 / 6) + (grid.lines() - iconSize) / 2, iconSize,
+                     iconSize);
+        title = QRect(icon.right() + 1 + grid.lines(1.0 / 2), row.top() + grid.lines(1.0 / 6), 0,
+                      grid.lines());
+        title.setRight(row.right() - grid.lines(1.0 / 3));
+        summary = title.translated(0, grid.lines());
+        summary.setHeight(Grid(scaledFont(QApplication::font(), 0.9)).lines());
     }
 
     QRect highlight;
@@ -43,9 +45,9 @@ struct StepGeometry {
 void paintHeading(QPainter *painter, const QStyleOptionViewItem &option, const QString &text)
 {
     const Grid grid(QApplication::font());
-    painter->setFont(scaled(QApplication::font(), 1, QFont::DemiBold));
+    painter->setFont(scaledFont(QApplication::font(), 1, QFont::DemiBold));
     painter->setPen(secondaryText(option.palette, QPalette::Base));
-    const QRect line = option.rect.adjusted(grid.g(3.0 / 4), 0, 0, -grid.g(1.0 / 6));
+    const QRect line = option.rect.adjusted(grid.lines(3.0 / 4), 0, 0, -grid.lines(1.0 / 6));
     painter->drawText(QStyle::visualRect(option.direction, option.rect, line),
                       static_cast<int>(Qt::AlignBottom |
                                        QStyle::visualAlignment(option.direction, Qt::AlignLeft)),
@@ -94,7 +96,7 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     const bool isCurrent = index.data(StepModel::CurrentRole).toBool();
     const bool isEnabled = index.flags().testFlag(Qt::ItemIsEnabled);
     const bool isFocusedRow = option.state.testFlag(QStyle::State_HasFocus);
-    const qreal radius = Grid(QApplication::font()).g(1.0 / 6);
+    const qreal radius = Grid(QApplication::font()).lines(1.0 / 6);
     painter->setPen(Qt::NoPen);
     if (isCurrent || (isEnabled && option.state.testFlag(QStyle::State_MouseOver))) {
         painter->setBrush(isCurrent ? selectionTint(option.palette) : hoverTint(option.palette));
@@ -122,14 +124,14 @@ void StepDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->setFont(font);
         painter->setPen(colour);
         painter->drawText(mirrored(rect), alignment,
-                          inItsOrder(shortenedToFit(text, font, rect.width())));
+                          withBidiIsolates(shortenedToFit(text, font, rect.width())));
     };
     const QColor textColour = option.palette.color(QPalette::Active, QPalette::Text);
     const QColor secondary = secondaryText(option.palette, QPalette::Base);
     drawLine(geometry.title.translated(0, titleOffset),
-             scaled(QApplication::font(), 1, isCurrent ? QFont::DemiBold : QFont::Normal),
+             scaledFont(QApplication::font(), 1, isCurrent ? QFont::DemiBold : QFont::Normal),
              isEnabled || isCurrent ? textColour : secondary, title);
-    drawLine(geometry.summary, scaled(QApplication::font(), 0.9), secondary, summary);
+    drawLine(geometry.summary, scaledFont(QApplication::font(), 0.9), secondary, summary);
     painter->restore();
 }
 
@@ -138,9 +140,9 @@ QSize StepDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelInd
     const Grid grid(QApplication::font());
     const int width = option.rect.width();
     if (index.data(StepModel::IdRole).isNull())
-        return {width, index.row() == 0 ? grid.g(3.0 / 2) : grid.g(11.0 / 6)};
-    const int summary = QFontMetrics(scaled(QApplication::font(), 0.9)).height();
-    return {width, QFontMetrics(QApplication::font()).height() + summary + grid.g(2.0 / 5)};
+        return {width, index.row() == 0 ? grid.lines(3.0 / 2) : grid.lines(11.0 / 6)};
+    const int summary = QFontMetrics(scaledFont(QApplication::font(), 0.9)).height();
+    return {width, QFontMetrics(QApplication::font()).height() + summary + grid.lines(2.0 / 5)};
 }
 
 } // namespace

@@ -9,7 +9,7 @@ namespace das {
 WrappingRow::WrappingRow(qreal spacing, QWidget *parent) : QBoxLayout(LeftToRight, parent)
 {
     setContentsMargins(0, 0, 0, 0);
-    setSpacing(Grid(QApplication::font()).g(spacing));
+    setSpacing(Grid(QApplication::font()).lines(spacing));
 }
 
 void WrappingRow::setGeometry(const QRect &rect)

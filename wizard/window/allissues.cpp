@@ -24,7 +24,7 @@ AllIssues::AllIssues(WizardPages &pages, QWidget *window)
 {
     setObjectName(u"allFindings"_s);
     m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setMinimumHeight(Grid(this).g(kAllHeight));
+    m_list->setMinimumHeight(Grid(this).lines(kAllHeight));
     newLayout<QVBoxLayout>(content())->addWidget(m_list);
     connect(m_list, &IssuesView::chosen, this, [this](const QString &where) {
         hide();
@@ -47,7 +47,7 @@ void AllIssues::toggle(QWidget *anchor)
     }
     m_list->setRows(rows);
     m_list->selectFirst();
-    openAt(anchor, Grid(this).x(kAllWidth));
+    openAt(anchor, Grid(this).chars(kAllWidth));
     m_anchor = anchor;
     qApp->installEventFilter(this);
 }

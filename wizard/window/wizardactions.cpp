@@ -81,9 +81,9 @@ void addColours(QMenu &menu, SetupWizard &wizard)
     const auto add = [&](const QString &text, const QString &colours) {
         QAction *action = choices->addAction(menu.addAction(text));
         action->setCheckable(true);
-        action->setChecked(colours == chosenColours());
+        action->setChecked(colours == savedColourScheme());
         QObject::connect(action, &QAction::triggered, &wizard,
-                         [colours] { chooseColours(colours); });
+                         [colours] { setColourScheme(colours); });
     };
     add(SetupWizard::tr("Same as &system"), {});
     add(SetupWizard::tr("&Light"), u"light"_s);

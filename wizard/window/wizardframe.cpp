@@ -71,9 +71,9 @@ void trimWizardFrame(QWizard &wizard)
     if (QHBoxLayout *footer = footerOf(*outer->layout())) {
         const Grid grid(&wizard);
         // The sentence at the left is a flat button, whose icon stands a little inside.
-        footer->setContentsMargins(grid.g(1.5) - grid.g(1.0 / 6), grid.g(1.0 / 2), grid.g(1.5),
-                                   grid.g(2.0 / 3));
-        footer->setSpacing(grid.g(1.0 / 2));
+        footer->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
+                                   grid.lines(1.5), grid.lines(2.0 / 3));
+        footer->setSpacing(grid.lines(1.0 / 2));
     }
     flattenRuler(*outer->layout());
 }
@@ -82,8 +82,8 @@ void placeWizard(QWizard &wizard)
 {
     const Grid grid(&wizard);
     // In this width the tabs and tools of every page have room, in every language.
-    wizard.setMinimumSize(grid.x(125), grid.g(28));
-    wizard.resize(grid.x(172), grid.g(44));
+    wizard.setMinimumSize(grid.chars(125), grid.lines(28));
+    wizard.resize(grid.chars(172), grid.lines(44));
     if (const QScreen *screen = QApplication::primaryScreen()) {
         const QRect room = screen->availableGeometry();
         wizard.resize(wizard.size().boundedTo(room.size() * 9 / 10));
