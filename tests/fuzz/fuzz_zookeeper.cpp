@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 int LLVMFuzzerTestOneInput(const uint8_t *data, std::size_t size)
 {
     const QByteArray bytes = fuzz::bytesOf(data, size);
-    const Result<qsizetype> answer = zooKeeperAnswerSize(bytes.left(4));
+    const Result<qsizetype> answer = zooKeeperResponseSize(bytes.left(4));
     fuzz::require(!answer || (*answer > 0 && *answer < 1000), u"an answer is short"_s);
     zooKeeperSessionId(bytes);
     if (const Result<ZooKeeperStatus> status = parseZooKeeperStatus(bytes)) {

@@ -74,8 +74,8 @@ private slots:
         if (!master)
             return;
         QCOMPARE(master->host, host);
-        QCOMPARE(master->port, master->isText ? 60000 : 16000);
-        QTEST(master->isText, "isText");
+        QCOMPARE(master->port, master->isLegacyFormat ? 60000 : 16000);
+        QTEST(master->isLegacyFormat, "isText");
     }
 
     void every_prefix_of_the_master_is_refused_or_read()

@@ -27,14 +27,15 @@ class TestZooKeeperHandshake : public QObject {
 private slots:
     void the_request_is_what_zookeeper_reads()
     {
-        QCOMPARE(zooKeeperRequest(4000).toHex(), QByteArray("0000002d"
-                                                            "00000000"
-                                                            "0000000000000000"
-                                                            "00000fa0"
-                                                            "0000000000000000"
-                                                            "00000010"
-                                                            "00000000000000000000000000000000"
-                                                            "00"));
+        QCOMPARE(zooKeeperConnectRequest(4000).toHex(),
+                 QByteArray("0000002d"
+                            "00000000"
+                            "0000000000000000"
+                            "00000fa0"
+                            "0000000000000000"
+                            "00000010"
+                            "00000000000000000000000000000000"
+                            "00"));
     }
 
     void sizes_of_answers_are_told_from_other_protocols_data()
@@ -52,7 +53,7 @@ private slots:
     void sizes_of_answers_are_told_from_other_protocols()
     {
         QFETCH(const QByteArray, bytes);
-        QTEST(int(zooKeeperAnswerSize(bytes).value_or(0)), "expected");
+        QTEST(int(zooKeeperResponseSize(bytes).value_or(0)), "expected");
     }
 
     void answers_are_read_data()

@@ -16,26 +16,27 @@ namespace das {
 
 namespace {
 
-/// Every answer to our questions has a few hundred bytes, and a stack trace some thousands.
+/// The longest frame that is accepted. Normal replies have a few hundred bytes, and replies with a
+/// stack trace a few thousand.
 constexpr qsizetype kMaxFrameLength = qsizetype(1024) * 1024;
-/// The call that carries the connection's context.
-constexpr int kContextCall = -3;
-constexpr int kProtobufCall = 2;
+/// The call ID that Hadoop reserves for the connection context.
+constexpr int kConnectionContextCallId = -3;
+constexpr int kProtobufRpcKind = 2;
 constexpr int kNoRetry = -1;
 
-/// One message with its length before it.
-QByteArray delimited(const google::protobuf::MessageLite &message)
+/// Serializes a protobuf message with its length as a varint prefix.
+QByteArray serializeDelimited(const google::protobuf::MessageLite &message)
 {
     const std::string bytes = message.SerializeAsString();
     QByteArray result;
-    auto left = quint32(bytes.size());
-    for (; left > 0x7f; left >>= 7)
-        result.append(char((left & 0x7f) | 0x80));
-    result.append(char(left));
+    auto remainingBits = quint32(bytes.size());
+    for (; remainingBits > 0x7f; remainingBits >>= 7)
+        result.append(char((remainingBits & 0x7f) | 0x80));
+    result.append(char(remainingBits));
     return result.append(bytes.data(), qsizetype(bytes.size()));
 }
 
-QByteArray framed(const QByteArray &content)
+QByteArray toFrame(const QByteArray &content)
 {
     QByteArray frame(4, '\0');
     qToBigEndian(quint32(content.size()), frame.data());
@@ -46,15 +47,16 @@ QByteArray requestHeader(int callId)
 {
     static const QByteArray client = QUuid::createUuid().toRfc4122();
     wire::RpcRequestHeader header;
-    header.set_rpc_kind(kProtobufCall);
+    header.set_rpc_kind(kProtobufRpcKind);
     header.set_rpc_op(0);
     header.set_call_id(callId);
     header.set_client_id(client.toStdString());
     header.set_retry_count(kNoRetry);
-    return delimited(header);
+    return serializeDelimited(header);
 }
 
-/// The message that stands at the begin of `bytes`, which then lack it.
+/// Removes the first length-delimited protobuf message from `bytes` and returns it. Returns
+/// std::nullopt if the message is incomplete.
 std::optional<QByteArray> takeDelimited(QByteArray &bytes)
 {
     google::protobuf::io::CodedInputStream stream(
@@ -79,9 +81,10 @@ QByteArray hadoopGreeting(const QString &user, const char *protocol)
     context.set_protocol(protocol);
     QByteArray greeting("hrpc");
     greeting.append(char(kHadoopIpcVersion));
-    greeting.append('\0'); // service class
-    greeting.append('\0'); // no authentication
-    return greeting + framed(requestHeader(kContextCall) + delimited(context));
+    greeting.append('\0'); // The RPC service class.
+    greeting.append('\0'); // The authentication protocol: none.
+    return greeting +
+           toFrame(requestHeader(kConnectionContextCallId) + serializeDelimited(context));
 }
 
 QByteArray hadoopCall(int callId, const HadoopMethod &method, const QByteArray &request)
@@ -90,14 +93,15 @@ QByteArray hadoopCall(int callId, const HadoopMethod &method, const QByteArray &
     header.set_name(method.name);
     header.set_protocol(method.protocol);
     header.set_protocol_version(1);
-    QByteArray content = requestHeader(callId) + delimited(header);
-    content.append(char(request.size())); // ours are all shorter than 128 bytes
-    return framed(content + request);
+    QByteArray content = requestHeader(callId) + serializeDelimited(header);
+    // The varint length needs only one byte, because all requests are shorter than 128 bytes.
+    content.append(char(request.size()));
+    return toFrame(content + request);
 }
 
 QByteArray hbaseCall(const HadoopMethod &method)
 {
-    constexpr char kSimpleSignIn = 80;
+    constexpr char kSimpleAuthCode = 80;
     wire::HBaseConnectionHeader connection;
     connection.mutable_user()->set_effective_user("das-setup");
     connection.set_service_name(method.protocol);
@@ -106,14 +110,14 @@ QByteArray hbaseCall(const HadoopMethod &method)
     request.set_method_name(method.name);
     request.set_has_parameter(true);
     QByteArray greeting("HBas");
-    greeting.append('\0'); // version
-    greeting.append(kSimpleSignIn);
+    greeting.append('\0'); // The HBase RPC version.
+    greeting.append(kSimpleAuthCode);
     const QByteArray noParameter(1, '\0');
-    return greeting + framed(QByteArray::fromStdString(connection.SerializeAsString())) +
-           framed(delimited(request) + noParameter);
+    return greeting + toFrame(QByteArray::fromStdString(connection.SerializeAsString())) +
+           toFrame(serializeDelimited(request) + noParameter);
 }
 
-Result<QString> parseHBaseAnswer(const QByteArray &frame)
+Result<QString> parseHBaseResponse(const QByteArray &frame)
 {
     QByteArray rest = frame;
     const std::optional<QByteArray> bytes = takeDelimited(rest);

@@ -7,56 +7,66 @@
 
 namespace das {
 
-/// Which remote procedure: the protocol is the name of a Java interface.
+/// Identifies a remote procedure of Hadoop or HBase. `protocol` is the name of the Java interface
+/// or HBase service.
 struct HadoopMethod {
     const char *protocol;
     const char *name;
 };
 
-/// What Hadoop's RPC says of a call's outcome.
+/// The status in the response header of a Hadoop RPC call. Fatal means that the server closes the
+/// connection.
 enum class HadoopStatus : quint8 { Success, Error, Fatal };
 
 struct HadoopReply {
     int callId = 0;
     HadoopStatus status = HadoopStatus::Success;
-    int serverVersion = 0;  ///< of the IPC layer; 0 if it is not said
-    QString exceptionClass; ///< "org.apache.hadoop.ipc.StandbyException"
+    /// The server's IPC version, or 0 if the reply does not contain it.
+    int serverVersion = 0;
+    /// The Java class of a failed call's exception, such as
+    /// "org.apache.hadoop.ipc.StandbyException".
+    QString exceptionClass;
     QString message;
     int errorDetail = 0;
-    QByteArray body; ///< the serialized answer of a call that succeeded
+    /// The serialized protobuf response of a successful call.
+    QByteArray body;
 
-    /// Whether the call failed with that exception: "StandbyException", without its package.
+    /// Returns whether the call failed with `exception`, a class name without its package.
     bool failedWith(QLatin1StringView exception) const
     {
         return status != HadoopStatus::Success && exceptionClass.section(u'.', -1) == exception;
     }
 };
 
-/// The version of the IPC layer that Hadoop 2 and 3 speak.
+/// The IPC protocol version of Hadoop 2 and 3.
 inline constexpr int kHadoopIpcVersion = 9;
 
-/// What a client says first: version, no authentication, and the user on whose behalf it calls.
+/// Returns the bytes that open a Hadoop RPC connection as `user`, without authentication.
 QByteArray hadoopGreeting(const QString &user, const char *protocol);
-/// A call, with the frame's length.
+/// Returns the frame of a Hadoop RPC call. The serialized `request` must be shorter than 128 bytes.
 QByteArray hadoopCall(int callId, const HadoopMethod &method, const QByteArray &request);
 
-/// A call to a server of HBase, with the greeting before it: {"MasterService", "IsMasterRunning"}.
-/// Its frames are those of Hadoop.
+/// Returns the HBase connection header followed by one call of `method` without parameters. HBase
+/// frames its messages in the same way as Hadoop.
 QByteArray hbaseCall(const HadoopMethod &method);
-/// The exception with which HBase answered, without its package; empty where the call went well.
-Result<QString> parseHBaseAnswer(const QByteArray &frame);
+/// Returns the exception class (without its package) in an HBase response frame, or an empty string
+/// if the call succeeded. Fails if `frame` is not an HBase response.
+Result<QString> parseHBaseResponse(const QByteArray &frame);
 
-/// The size of the frame that four bytes announce; an error if it is no answer to a small question.
+/// Returns the frame size in bytes from a four-byte length prefix. Fails unless the size is between
+/// 1 byte and 1 MiB.
 Result<qsizetype> hadoopFrameSize(const QByteArray &fourBytes);
-/// Takes a frame apart, without its length.
+/// Parses a Hadoop RPC response frame without its length prefix. Fails if the frame is malformed or
+/// incomplete.
 Result<HadoopReply> parseHadoopReply(const QByteArray &frame);
 
-/// How the refusal of a server older than Hadoop 2.1 begins, in place of a frame's size.
+/// The bytes that a server older than Hadoop 2.1 sends instead of a frame size when it rejects the
+/// client's IPC version.
 inline constexpr QByteArrayView kOldHadoopMark("\xff\xff\xff\xff", 4);
-/// How it ends.
+/// The end of the version error message of a server older than Hadoop 2.1.
 inline constexpr QByteArrayView kOldHadoopEnd("client version 9");
-/// The IPC version of an old server ("Server IPC version 4 cannot communicate ..."); 0 if the bytes
-/// do not tell.
+/// Returns the IPC version in the version error message of an old Hadoop server, or 0 if `bytes`
+/// contain no such message.
 int oldHadoopVersion(const QByteArray &bytes);
 
 } // namespace das

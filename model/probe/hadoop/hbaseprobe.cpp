@@ -18,33 +18,35 @@ namespace das {
 
 namespace {
 
-/// Questions that HBase answers without any right, and only once it serves.
-constexpr HadoopMethod kAskMaster{"MasterService", "IsMasterRunning"};
-constexpr HadoopMethod kAskRegionServer{"AdminService", "GetServerInfo"};
+/// These two RPC methods need no privileges, and succeed only once the HBase server is ready.
+constexpr HadoopMethod kMasterPingMethod{"MasterService", "IsMasterRunning"};
+constexpr HadoopMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
 
-/// "a, b, c and 5 more".
-QString listText(const QStringList &items)
+/// Joins up to three items and counts the rest, as in "a, b, c and 5 more".
+QString firstThreeItemsText(const QStringList &items)
 {
     return firstNames(items, 3);
 }
 
-/// What is wrong with one of HBase's servers; an empty summary where nothing is.
-ProbeFault troubleOf(ProbeRun &run, const HBaseServer &server, const HadoopMethod &question)
+/// Calls `method` on an HBase server and returns the error. The summary is empty if the call
+/// succeeded.
+ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const HadoopMethod &method)
 {
     const QString name = hostPort(server.host, server.port);
     ProbeSocket socket(run, server.host, server.port);
-    QByteArray head;
-    if (socket.connectToHost() && socket.write(hbaseCall(question)))
-        head = socket.read(4);
-    const Result<qsizetype> size = hadoopFrameSize(head);
+    QByteArray lengthPrefix;
+    if (socket.connectToHost() && socket.write(hbaseCall(method)))
+        lengthPrefix = socket.read(4);
+    const Result<qsizetype> size = hadoopFrameSize(lengthPrefix);
     QByteArray frame;
     if (socket.failure() == SocketFailure::None)
         frame = size ? socket.read(*size) : socket.readUntil("\n", 60);
     if (socket.failure() != SocketFailure::None)
         return socket.fault(u"HBase"_s);
-    const Result<QString> exception = parseHBaseAnswer(frame);
+    const Result<QString> exception = parseHBaseResponse(frame);
     if (!exception)
-        return {Text::tr("%1 is not an HBase server: %2").arg(name, protocolOf(head + frame, run)),
+        return {Text::tr("%1 is not an HBase server: %2")
+                    .arg(name, protocolOf(lengthPrefix + frame, run)),
                 Text::tr("Check the HBase logs")};
     if (exception->isEmpty())
         return {};
@@ -55,8 +57,9 @@ ProbeFault troubleOf(ProbeRun &run, const HBaseServer &server, const HadoopMetho
             Text::tr("Check its log. HBase waits while HDFS is in safe mode")};
 }
 
-/// HBase 1.1.2 or later (facts: event store, hbase).
-void checkVersion(ProbeRun &run, const HBaseRegistry &registry)
+/// Reports the oldest HBase version, and warns if it is older than 1.1.2
+/// (facts: event store, hbase).
+void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 {
     if (registry.versions.isEmpty())
         return run.report(u"version"_s, ProbeStatus::Skipped,
@@ -72,123 +75,136 @@ void checkVersion(ProbeRun &run, const HBaseRegistry &registry)
                {{u"version"_s, oldest}});
 }
 
-/// The names that HBase gives its clients: each node must find them, and find the same.
-bool checkNames(ProbeRun &run, const HBaseRegistry &registry)
+/// Checks that the host names that HBase gives to its clients resolve, and that they agree with the
+/// plan. Returns false if a name does not resolve, in which case the remaining checks are skipped.
+bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList names = registry.hosts();
-    QList<QStringList> here(names.size()); // the addresses of each on this computer
-    // A resolver that hangs leaves time for the checks that follow.
-    const std::chrono::milliseconds share(run.remainingMs() / 2);
+    // Holds the addresses of each name according to this computer's resolver.
+    QList<QStringList> resolvedAddresses(names.size());
+    // The lookups get only half of the remaining time, so that the later checks can still run.
+    const std::chrono::milliseconds lookupBudget(run.remainingMs() / 2);
     sideBySide(names.size(), [&](qsizetype i) {
-        here[i] = resolveName(names.at(i), run.part(share)).value_or(QStringList());
+        resolvedAddresses[i] =
+            resolveName(names.at(i), run.part(lookupBudget)).value_or(QStringList());
     });
-    QStringList unknown;
-    QStringList differing;
+    QStringList unresolvedNames;
+    QStringList mismatches;
     for (qsizetype i = 0; i < names.size(); ++i) {
-        // Each node gets the plan's line in its hosts file.
-        const QString planned = run.task().hosts.value(names[i]);
-        if (planned.isEmpty() && here[i].isEmpty())
-            unknown.append(names[i]);
-        else if (!planned.isEmpty() && !here[i].isEmpty() && !here[i].contains(planned))
-            differing.append(Text::tr("%1 is %2 on this computer, but %3 in the plan")
-                                 .arg(names[i], here[i].join(", "_L1), planned));
+        // A name with a planned address need not resolve here, because each node gets it in its
+        // hosts file.
+        const QString plannedAddress = run.task().hosts.value(names[i]);
+        if (plannedAddress.isEmpty() && resolvedAddresses[i].isEmpty())
+            unresolvedNames.append(names[i]);
+        else if (!plannedAddress.isEmpty() && !resolvedAddresses[i].isEmpty() &&
+                 !resolvedAddresses[i].contains(plannedAddress))
+            mismatches.append(
+                Text::tr("%1 is %2 on this computer, but %3 in the plan")
+                    .arg(names[i], resolvedAddresses[i].join(", "_L1), plannedAddress));
     }
     const QJsonObject facts{{u"names"_s, names.join(", "_L1)}};
-    if (!unknown.isEmpty()) {
+    if (!unresolvedNames.isEmpty()) {
         run.giveUp(u"names"_s,
                    {Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                        .arg(listText(unknown)),
+                        .arg(firstThreeItemsText(unresolvedNames)),
                     Text::tr("Add their addresses to the hosts table of the plan")},
                    Text::tr("The names do not resolve"), facts);
         return false;
     }
-    if (!differing.isEmpty())
+    if (!mismatches.isEmpty())
         run.report(
-            u"names"_s, ProbeStatus::Warned, listText(differing),
+            u"names"_s, ProbeStatus::Warned, firstThreeItemsText(mismatches),
             Text::tr("Correct the hosts table of the plan, or the hosts file of this computer"),
             facts);
     else
         run.report(u"names"_s, ProbeStatus::Passed,
-                   Text::tr("The host names of the HBase servers resolve: %1").arg(listText(names)),
+                   Text::tr("The host names of the HBase servers resolve: %1")
+                       .arg(firstThreeItemsText(names)),
                    {}, facts);
     return true;
 }
 
-/// Whether the plan means that server, by name or by address.
-bool isPlanned(ProbeRun &run, const QString &planned, const HBaseServer &server)
+/// Returns whether `plannedMaster` (host:port) refers to `server`, by name or by IP address.
+bool isPlannedMaster(ProbeRun &run, const QString &plannedMaster, const HBaseServer &server)
 {
-    const QString host = planned.section(u':', 0, -2);
-    if (planned == hostPort(server.host, server.port))
+    const QString host = plannedMaster.section(u':', 0, -2);
+    if (plannedMaster == hostPort(server.host, server.port))
         return true;
     const Result<QString> plannedAddress = addressOf(host, run);
     const Result<QString> address = addressOf(server.host, run);
-    return planned.section(u':', -1).toInt() == server.port && plannedAddress && address &&
+    return plannedMaster.section(u':', -1).toInt() == server.port && plannedAddress && address &&
            *plannedAddress == *address;
 }
 
 QJsonObject masterFacts(const HBaseRegistry &registry)
 {
-    QStringList waiting;
-    for (const HBaseServer &server : registry.waitingMasters)
-        waiting.append(hostPort(server.host, server.port));
+    QStringList backupMasterNames;
+    for (const HBaseServer &server : registry.backupMasters)
+        backupMasterNames.append(hostPort(server.host, server.port));
     return {{u"activeMaster"_s, hostPort(registry.master->host, registry.master->port)},
-            {u"waitingMasters"_s, waiting.join(", "_L1)}};
+            {u"waitingMasters"_s, backupMasterNames.join(", "_L1)}};
 }
 
-/// `planned`: "host:port" of the plan; may be empty.
-void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &planned)
+/// Checks that the active master responds. `plannedMaster` is host:port from the plan, and may be
+/// empty.
+void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
 {
     if (!registry.master)
         return run.report(u"master"_s, ProbeStatus::Failed, Text::tr("HBase has no active master"),
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
     const HBaseServer &master = *registry.master;
     const QString name = hostPort(master.host, master.port);
-    // One that says nothing leaves time for the region servers.
-    ProbeRun part = run.part(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeFault trouble = troubleOf(part, master, kAskMaster); !trouble.summary.isEmpty())
-        return run.report(u"master"_s, ProbeStatus::Failed, trouble.summary, trouble.hint,
+    // The master gets only half of the remaining time, so that the region servers can still be
+    // tested.
+    ProbeRun masterRun = run.part(std::chrono::milliseconds(run.remainingMs() / 2));
+    if (const ProbeFault fault = pingHBaseServer(masterRun, master, kMasterPingMethod);
+        !fault.summary.isEmpty())
+        return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
                           masterFacts(registry));
-    const bool isOther = !planned.isEmpty() && !isPlanned(run, planned, master);
+    const bool differsFromPlan =
+        !plannedMaster.isEmpty() && !isPlannedMaster(run, plannedMaster, master);
     run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
-               isOther ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
-                                  "this is only a difference in the documents")
-                             .arg(planned)
-                       : QString(),
+               differsFromPlan
+                   ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
+                              "this is only a difference in the documents")
+                         .arg(plannedMaster)
+                   : QString(),
                masterFacts(registry));
 }
 
 void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QList<HBaseServer> &servers = registry.regionServers;
-    const QString waits = Text::tr("Check the master's log. It waits while HDFS is in safe mode");
+    const QString safeModeHint =
+        Text::tr("Check the master's log. It waits while HDFS is in safe mode");
     if (servers.isEmpty())
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase has no region server"),
-                          Text::tr("Start them. If they run: ") + waits);
-    if (!registry.isServed())
+                          Text::tr("Start them. If they run: ") + safeModeHint);
+    if (!registry.isMetaTableServed())
         return run.report(u"region-servers"_s, ProbeStatus::Failed,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
-                          waits);
-    QList<ProbeFault> troubles(servers.size());
+                          safeModeHint);
+    QList<ProbeFault> faults(servers.size());
     std::atomic<bool> isTimeUp = false;
     sideBySide(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
-            isTimeUp = true; // the others used it up
+            isTimeUp = true; // Other region servers have used up the time budget.
         else
-            troubles[i] = troubleOf(run, servers.at(i), kAskRegionServer);
+            faults[i] = pingHBaseServer(run, servers.at(i), kRegionServerPingMethod);
     });
     QStringList problems;
     QString hint;
-    for (const ProbeFault &trouble : std::as_const(troubles)) {
-        if (trouble.summary.isEmpty())
+    for (const ProbeFault &fault : std::as_const(faults)) {
+        if (fault.summary.isEmpty())
             continue;
-        problems.append(trouble.summary);
-        hint = trouble.hint;
+        problems.append(fault.summary);
+        hint = fault.hint;
     }
     if (problems.isEmpty() && isTimeUp)
         return run.skipRest(Text::tr("The time was up"));
     run.report(u"region-servers"_s, problems.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-               !problems.isEmpty() ? listText(problems)
+               !problems.isEmpty() ? firstThreeItemsText(problems)
                : servers.size() == 1
                    ? Text::tr("1 region server is running")
                    : Text::tr("%1 region servers are running").arg(servers.size()),
@@ -199,20 +215,20 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
 {
     const auto registry = readHBaseRegistry(run, quorumOf(store), store.zookeeperPort);
     if (!registry) {
-        const CheckResult &why = registry.error();
-        run.report(u"znodes"_s, why.status, why.summary, why.hint);
+        const CheckResult &failure = registry.error();
+        run.report(u"znodes"_s, failure.status, failure.summary, failure.hint);
         return run.skipRest(Text::tr("ZooKeeper does not know the HBase servers"));
     }
-    if (registry->master && registry->master->isText)
+    if (registry->master && registry->master->isLegacyFormat)
         return run.giveUp(u"znodes"_s,
                           {Text::tr("HBase is older than 0.96, which DAS does not support"),
                            Text::tr("DAS needs HBase 1.1.2 or later")},
                           Text::tr("HBase is too old"));
     run.report(u"znodes"_s, ProbeStatus::Passed,
-               Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParent), {},
-               {{u"znodeParent"_s, QString(kHBaseParent)}});
-    checkVersion(run, *registry);
-    if (!checkNames(run, *registry))
+               Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParentZnode), {},
+               {{u"znodeParent"_s, QString(kHBaseParentZnode)}});
+    checkHBaseVersion(run, *registry);
+    if (!checkHBaseHostNames(run, *registry))
         return;
     checkMaster(run, *registry, store.hbaseMaster.trimmed());
     checkRegionServers(run, *registry);

@@ -14,30 +14,32 @@ namespace das {
 
 namespace {
 
-/// The versions of this many region servers are enough.
-constexpr qsizetype kMaxVersions = 20;
+/// The HBase version is read from at most this many region servers.
+constexpr qsizetype kMaxVersionLookups = 20;
 
-/// Knocks at all members at the same time; the first that opens ends it. Otherwise the knock at the
-/// first member, which says why.
-ProbeResult<QString> openMember(ProbeRun &run, const QStringList &quorum, int port)
+/// Contacts all ZooKeeper servers in parallel, and returns the address of the first one that opens
+/// a session. If none does, fails with the error of the first server in `quorum`.
+ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &quorum, int port)
 {
     std::atomic<bool> isFound = false;
     QMutex mutex;
     ProbeResult<QString> address;
     sideBySide(quorum.size(), [&](qsizetype i) {
-        ProbeRun part(run.task(), run.budget(), {}, [&] { return isFound || run.isCancelled(); });
-        const ProbeResult<QString> knock = readZooKeeperGreeting(part, quorum.at(i), port);
+        ProbeRun memberRun(run.task(), run.budget(), {},
+                           [&] { return isFound || run.isCancelled(); });
+        const ProbeResult<QString> handshake = readZooKeeperGreeting(memberRun, quorum.at(i), port);
         const QMutexLocker lock(&mutex);
-        if (!isFound && (knock || i == 0)) {
-            address = knock;
-            isFound = knock.has_value();
+        if (!isFound && (handshake || i == 0)) {
+            address = handshake;
+            isFound = handshake.has_value();
         }
     });
     return address;
 }
 
-/// What keeps us from reading. HBase closes some of its znodes where it demands Kerberos.
-CheckResult problemOf(const Error &error, const ZooKeeperSession &session)
+/// Returns the check result for a failed ZooKeeper request. Denied access is reported as Kerberos,
+/// because a secured HBase restricts some of its znodes.
+CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &session)
 {
     if (session.isForbidden())
         return {ProbeStatus::Failed, Text::tr("HBase requires Kerberos"),
@@ -46,29 +48,30 @@ CheckResult problemOf(const Error &error, const ZooKeeperSession &session)
     return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
-/// There is no /hbase; another name that looks like it may be the one.
-CheckResult noParent(ZooKeeperSession &session, const ProbeRun &run)
+/// Returns the check result for a missing /hbase znode, and names similar znodes that HBase may use
+/// instead.
+CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &run)
 {
-    QStringList others;
-    if (const auto top = session.children(u"/"_s); top && *top) {
-        for (const QString &name : **top) {
+    QStringList similarZnodes;
+    if (const auto rootChildren = session.children(u"/"_s); rootChildren && *rootChildren) {
+        for (const QString &name : **rootChildren) {
             if (name.contains(u"hbase"_s, Qt::CaseInsensitive))
-                others.append(run.quoted(u'/' + name));
+                similarZnodes.append(run.quoted(u'/' + name));
         }
     }
-    const QString summary =
-        Text::tr("%1 is missing in ZooKeeper: HBase has never started with it").arg(kHBaseParent);
-    if (others.isEmpty())
+    const QString summary = Text::tr("%1 is missing in ZooKeeper: HBase has never started with it")
+                                .arg(kHBaseParentZnode);
+    if (similarZnodes.isEmpty())
         return {ProbeStatus::Failed, summary,
                 Text::tr("Start HBase with this quorum, or enter the quorum that it uses")};
     return {ProbeStatus::Failed,
             Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
-                .arg(others.join(", "_L1), kHBaseParent),
+                .arg(similarZnodes.join(", "_L1), kHBaseParentZnode),
             Text::tr("Add the property zookeeper.znode.parent to the datasource "
                      "WSO2_ANALYTICS_RS_DB_HBASE of the product pack")};
 }
 
-QList<HBaseServer> serversBelow(const QStringList &names)
+QList<HBaseServer> parseServerNames(const QStringList &names)
 {
     QList<HBaseServer> servers;
     for (const QString &name : names) {
@@ -78,8 +81,8 @@ QList<HBaseServer> serversBelow(const QStringList &names)
     return servers;
 }
 
-/// The names below a znode; none where it is missing.
-Result<QStringList> namesBelow(ZooKeeperSession &session, const QString &path)
+/// Returns the sorted names of a znode's children, or an empty list if the znode does not exist.
+Result<QStringList> sortedChildNames(ZooKeeperSession &session, const QString &path)
 {
     const auto names = session.children(path);
     if (!names)
@@ -91,13 +94,13 @@ Result<QStringList> namesBelow(ZooKeeperSession &session, const QString &path)
 
 Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
 {
-    const QString folder = kHBaseParent + u"/rs"_s;
-    const Result<QStringList> names = namesBelow(session, folder);
+    const QString parentPath = kHBaseParentZnode + u"/rs"_s;
+    const Result<QStringList> names = sortedChildNames(session, parentPath);
     if (!names)
         return tl::unexpected(names.error());
-    registry.regionServers = serversBelow(*names);
-    for (const QString &name : names->first(std::min(names->size(), kMaxVersions))) {
-        const auto data = session.data(folder + u'/' + name);
+    registry.regionServers = parseServerNames(*names);
+    for (const QString &name : names->first(std::min(names->size(), kMaxVersionLookups))) {
+        const auto data = session.data(parentPath + u'/' + name);
         if (!data)
             return tl::unexpected(data.error());
         const QString version = parseHBaseVersion(data->value_or(QByteArray()));
@@ -107,8 +110,9 @@ Result<> readRegionServers(ZooKeeperSession &session, HBaseRegistry &registry)
     return {};
 }
 
-/// The server that a znode names; nothing where it is missing.
-Result<std::optional<HBaseServer>> serverAt(ZooKeeperSession &session, const QString &path)
+/// Returns the HBase server stored in the znode `path`, or std::nullopt if the znode does not
+/// exist.
+Result<std::optional<HBaseServer>> readServerZnode(ZooKeeperSession &session, const QString &path)
 {
     const auto data = session.data(path);
     if (!data)
@@ -124,18 +128,19 @@ Result<std::optional<HBaseServer>> serverAt(ZooKeeperSession &session, const QSt
 
 Result<> readMasters(ZooKeeperSession &session, HBaseRegistry &registry)
 {
-    const auto master = serverAt(session, kHBaseParent + u"/master"_s);
+    const auto master = readServerZnode(session, kHBaseParentZnode + u"/master"_s);
     if (!master)
         return tl::unexpected(master.error());
     registry.master = *master;
-    const auto catalogue = serverAt(session, kHBaseParent + u"/meta-region-server"_s);
-    if (!catalogue)
-        return tl::unexpected(catalogue.error());
-    registry.catalogue = *catalogue;
-    const Result<QStringList> waiting = namesBelow(session, kHBaseParent + u"/backup-masters"_s);
-    if (!waiting)
-        return tl::unexpected(waiting.error());
-    registry.waitingMasters = serversBelow(*waiting);
+    const auto metaServer = readServerZnode(session, kHBaseParentZnode + u"/meta-region-server"_s);
+    if (!metaServer)
+        return tl::unexpected(metaServer.error());
+    registry.metaServer = *metaServer;
+    const Result<QStringList> backupMasterNames =
+        sortedChildNames(session, kHBaseParentZnode + u"/backup-masters"_s);
+    if (!backupMasterNames)
+        return tl::unexpected(backupMasterNames.error());
+    registry.backupMasters = parseServerNames(*backupMasterNames);
     return {};
 }
 
@@ -146,44 +151,44 @@ QStringList HBaseRegistry::hosts() const
     QStringList names;
     if (master)
         names.append(master->host);
-    for (const HBaseServer &server : waitingMasters + regionServers)
+    for (const HBaseServer &server : backupMasters + regionServers)
         names.append(server.host);
     names.removeDuplicates();
     return names;
 }
 
-bool HBaseRegistry::isServed() const
+bool HBaseRegistry::isMetaTableServed() const
 {
-    return catalogue && (regionServers.contains(*catalogue) || master == catalogue);
+    return metaServer && (regionServers.contains(*metaServer) || master == metaServer);
 }
 
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
                                                            int port)
 {
-    const ProbeResult<QString> address = openMember(run, quorum, port);
+    const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
     if (!address) {
-        const QString &why = address.error().summary;
+        const QString &reason = address.error().summary;
         return tl::unexpected(CheckResult{
             ProbeStatus::Skipped,
             quorum.size() > 1
-                ? Text::tr("No ZooKeeper server of the quorum opens a session: %1").arg(why)
-                : why,
+                ? Text::tr("No ZooKeeper server of the quorum opens a session: %1").arg(reason)
+                : reason,
             address.error().hint});
     }
     ZooKeeperSession session(run);
     if (const Result<> opened = session.open(*address, port); !opened)
-        return tl::unexpected(problemOf(opened.error(), session));
-    const auto parent = session.children(kHBaseParent);
+        return tl::unexpected(zooKeeperErrorResult(opened.error(), session));
+    const auto parent = session.children(kHBaseParentZnode);
     if (!parent)
-        return tl::unexpected(problemOf(parent.error(), session));
+        return tl::unexpected(zooKeeperErrorResult(parent.error(), session));
     if (!*parent)
-        return tl::unexpected(noParent(session, run));
+        return tl::unexpected(missingParentZnodeResult(session, run));
     HBaseRegistry registry;
-    const Result<> read = readMasters(session, registry).and_then([&] {
+    const Result<> readResult = readMasters(session, registry).and_then([&] {
         return readRegionServers(session, registry);
     });
-    if (!read)
-        return tl::unexpected(problemOf(read.error(), session));
+    if (!readResult)
+        return tl::unexpected(zooKeeperErrorResult(readResult.error(), session));
     return registry;
 }
 

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Reads the HBase masters and region servers from ZooKeeper, for the HBase connection test.
+
 #include "probe/hadoop/hbaseznodes.h"
 #include "probe/probe.h"
 
@@ -9,27 +12,31 @@
 
 namespace das {
 
-/// Where HBase keeps its znodes, unless zookeeper.znode.parent says otherwise.
-inline constexpr QLatin1StringView kHBaseParent("/hbase");
+/// The default parent znode of HBase (the setting zookeeper.znode.parent).
+inline constexpr QLatin1StringView kHBaseParentZnode("/hbase");
 
-/// What HBase has written into ZooKeeper.
+/// The HBase servers that are registered in ZooKeeper.
 struct HBaseRegistry {
     std::optional<HBaseServer> master;
-    QList<HBaseServer> waitingMasters;
+    QList<HBaseServer> backupMasters;
     QList<HBaseServer> regionServers;
-    std::optional<HBaseServer> catalogue; ///< who serves hbase:meta, or did before it fell
-    QStringList versions;                 ///< of the region servers that give one, each once
+    /// The server that was last assigned the table hbase:meta. It may no longer be running.
+    std::optional<HBaseServer> metaServer;
+    /// The distinct HBase versions that the region servers report.
+    QStringList versions;
 
-    /// The hosts of all of them, each once.
+    /// Returns the distinct host names of all masters and region servers.
     QStringList hosts() const;
-    /// Whether the server of the catalogue lives: without it no client finds a table. After a crash
-    /// its name stays, while master and region servers wait for HDFS.
-    bool isServed() const;
+    /// Returns whether the server of hbase:meta is running. Clients need that table to find any
+    /// other. After a crash, ZooKeeper still names the old server while HBase waits for HDFS.
+    bool isMetaTableServed() const;
 };
 
-/// Reads it through the first member of the quorum that gives a session. Where none does the check
-/// is skipped: one broken thing is one failure, that of ZooKeeper's own test, which always goes
-/// along.
+/// Reads the HBase znodes through the first server of `quorum` that opens a session.
+///
+/// Fails with a Failed result if the znodes are missing or unreadable. If no server opens a
+/// session, the result is Skipped, because the ZooKeeper connection test already reports that
+/// failure.
 tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
                                                            int port);
 

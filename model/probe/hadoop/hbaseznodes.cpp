@@ -11,9 +11,9 @@ namespace das {
 
 namespace {
 
-constexpr char kMetaDataMark = '\xff';
-constexpr QByteArrayView kProtobufMark("PBUF");
-constexpr qsizetype kMaxNodeLength = qsizetype(1024) * 1024;
+constexpr char kMetadataMagicByte = '\xff';
+constexpr QByteArrayView kProtobufMagic("PBUF");
+constexpr qsizetype kMaxZnodeBytes = qsizetype(1024) * 1024;
 
 bool isHostName(const QString &text)
 {
@@ -21,18 +21,18 @@ bool isHostName(const QString &text)
     return pattern.match(text).hasMatch();
 }
 
-bool isPortOfServer(qint64 port)
+bool isValidServerPort(qint64 port)
 {
     return port > 0 && port <= 0xffff;
 }
 
-/// The protobuf message of a znode; nothing if it has none.
-std::optional<QByteArray> protobufOf(const QByteArray &data)
+/// Returns the serialized protobuf message in a znode's data, or std::nullopt if there is none.
+std::optional<QByteArray> extractProtobuf(const QByteArray &data)
 {
     const QByteArray payload = hbasePayload(data);
-    if (data.size() > kMaxNodeLength || !payload.startsWith(kProtobufMark))
+    if (data.size() > kMaxZnodeBytes || !payload.startsWith(kProtobufMagic))
         return std::nullopt;
-    return payload.mid(kProtobufMark.size());
+    return payload.mid(kProtobufMagic.size());
 }
 
 } // namespace
@@ -43,35 +43,36 @@ std::optional<HBaseServer> parseHBaseServerName(const QString &name)
     if (parts.size() != 3 || !isHostName(parts.at(0)))
         return std::nullopt;
     const HBaseServer server{parts.at(0), parts.at(1).toInt(), parts.at(2).toLongLong()};
-    if (!isPortOfServer(server.port) || server.startCode <= 0)
+    if (!isValidServerPort(server.port) || server.startCode <= 0)
         return std::nullopt;
     return server;
 }
 
 QByteArray hbasePayload(const QByteArray &data)
 {
-    constexpr qsizetype kHead = 5;
-    if (data.size() < kHead || data.front() != kMetaDataMark)
+    constexpr qsizetype kMetadataHeaderSize = 5;
+    if (data.size() < kMetadataHeaderSize || data.front() != kMetadataMagicByte)
         return data;
     const auto size = qFromBigEndian<qint32>(data.constData() + 1);
-    if (size < 0 || size > data.size() - kHead)
+    if (size < 0 || size > data.size() - kMetadataHeaderSize)
         return {};
-    return data.mid(kHead + size);
+    return data.mid(kMetadataHeaderSize + size);
 }
 
 Result<HBaseServer> parseHBaseMaster(const QByteArray &data)
 {
-    if (const std::optional<QByteArray> message = protobufOf(data)) {
+    if (const std::optional<QByteArray> message = extractProtobuf(data)) {
         wire::HBaseServerNode node;
         if (node.ParseFromArray(message->constData(), int(message->size()))) {
             const HBaseServer server{QString::fromStdString(node.server().host_name()),
                                      int(node.server().port()), qint64(node.server().start_code())};
-            if (isHostName(server.host) && isPortOfServer(server.port))
+            if (isHostName(server.host) && isValidServerPort(server.port))
                 return server;
         }
     }
     QByteArray text = hbasePayload(data);
-    if (text.startsWith(QByteArrayView("\0\0", 2))) // the version of the text
+    // The old text format may start with a two-byte format version.
+    if (text.startsWith(QByteArrayView("\0\0", 2)))
         text = text.mid(2);
     if (const auto server = parseHBaseServerName(
             QString::fromLatin1(text.first(std::min<qsizetype>(text.size(), 300)))))
@@ -81,7 +82,7 @@ Result<HBaseServer> parseHBaseMaster(const QByteArray &data)
 
 QString parseHBaseVersion(const QByteArray &data)
 {
-    const std::optional<QByteArray> message = protobufOf(data);
+    const std::optional<QByteArray> message = extractProtobuf(data);
     wire::HBaseRegionServerNode node;
     if (!message || !node.ParseFromArray(message->constData(), int(message->size())))
         return {};

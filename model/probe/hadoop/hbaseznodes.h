@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Parses the names and the data of the znodes that HBase writes to ZooKeeper.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -9,32 +12,37 @@
 
 namespace das {
 
-/// One server of HBase, as it registers itself in ZooKeeper.
+/// An HBase master or region server, as registered in ZooKeeper.
 struct HBaseServer {
     QString host;
     int port = 0;
-    qint64 startCode = 0; ///< when it started, in milliseconds of Unix time
+    /// The start time of the server, in milliseconds since the Unix epoch.
+    qint64 startCode = 0;
 
-    bool isText = false; ///< written as HBase did up to 0.94, which no later client reads
+    /// True if the znode has the text format of HBase 0.94 and older, which later clients cannot
+    /// read.
+    bool isLegacyFormat = false;
 
-    /// However it is written.
+    /// Compares host, port and start code, and ignores the format of the znode.
     bool operator==(const HBaseServer &other) const
     {
         return host == other.host && port == other.port && startCode == other.startCode;
     }
 };
 
-/// "host,port,start code": how the znodes of region servers and of waiting masters are named.
+/// Parses the znode name of a region server or backup master, which has the form
+/// "host,port,startcode". Returns std::nullopt if the name is invalid.
 std::optional<HBaseServer> parseHBaseServerName(const QString &name);
 
-/// What a znode holds after the marks that HBase puts before it: 0xff, a length and the writer's
-/// name; then "PBUF".
+/// Returns a znode's data without HBase's metadata header (0xff, a length and the writer's name).
+/// Returns an empty array if that header has an invalid length.
 QByteArray hbasePayload(const QByteArray &data);
 
-/// The content of /hbase/master, or of /hbase/meta-region-server.
+/// Parses the data of /hbase/master or /hbase/meta-region-server. Fails if it contains no valid
+/// server address.
 Result<HBaseServer> parseHBaseMaster(const QByteArray &data);
 
-/// The version that the znode of a region server gives; empty where it gives none.
+/// Returns the HBase version in the data of a region server's znode, or an empty string.
 QString parseHBaseVersion(const QByteArray &data);
 
 } // namespace das

@@ -18,31 +18,33 @@ namespace das {
 namespace {
 
 constexpr const char *kClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
-constexpr HadoopMethod kFsStats{kClientProtocol, "getFsStats"};
-constexpr HadoopMethod kServerDefaults{kClientProtocol, "getServerDefaults"};
-constexpr HadoopMethod kSafeMode{kClientProtocol, "setSafeMode"};
-constexpr HadoopMethod kServiceStatus{"org.apache.hadoop.ha.HAServiceProtocol", "getServiceStatus"};
-constexpr HadoopMethod kVersion{"org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol",
-                                "versionRequest"};
-constexpr HadoopMethod kFileInfo{kClientProtocol, "getFileInfo"};
+constexpr HadoopMethod kFsStatsMethod{kClientProtocol, "getFsStats"};
+constexpr HadoopMethod kServerDefaultsMethod{kClientProtocol, "getServerDefaults"};
+constexpr HadoopMethod kSafeModeMethod{kClientProtocol, "setSafeMode"};
+constexpr HadoopMethod kServiceStatusMethod{"org.apache.hadoop.ha.HAServiceProtocol",
+                                            "getServiceStatus"};
+constexpr HadoopMethod kVersionMethod{"org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol",
+                                      "versionRequest"};
+constexpr HadoopMethod kFileInfoMethod{kClientProtocol, "getFileInfo"};
 constexpr int kSafeModeGet = 3;
-/// Where an address of HDFS names no port.
-constexpr int kDefaultPort = 8020;
-/// Where a NameNode has its web pages: from Hadoop 3 on, and before.
-constexpr int kWebPorts[] = {9870, 50070};
-/// DAS 3.0.0 keeps its indexes below it.
-const QString kDataFolder = u"/_data"_s;
-/// Less of the capacity than this is worth a word.
-constexpr double kLittle = 0.05;
+/// The NameNode port that is used if the hdfs:// URL has none.
+constexpr int kDefaultNameNodePort = 8020;
+/// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
+constexpr int kNameNodeWebPorts[] = {9870, 50070};
+/// The HDFS folder in which DAS 3.0.0 stores its indexes.
+const QString kHdfsIndexFolder = u"/_data"_s;
+/// The test warns if less than this fraction of the HDFS capacity is free.
+constexpr double kMinFreeSpaceRatio = 0.05;
 
 struct HdfsTarget {
     QString host;
     int port = 0;
-    bool namesPort = true; ///< else it may be the name of several NameNodes
+    /// False if the URL has no port. The host may then be an HA nameservice with several NameNodes.
+    bool hasExplicitPort = true;
 };
 
 template <typename Message>
-std::optional<Message> messageOf(const ProbeResult<HadoopReply> &reply)
+std::optional<Message> parseReplyBody(const ProbeResult<HadoopReply> &reply)
 {
     Message message;
     if (!reply || reply->status != HadoopStatus::Success ||
@@ -56,7 +58,8 @@ QString sizeText(quint64 bytes)
     return QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeIecFormat);
 }
 
-/// A web server often waits for the end of a line where we wait for its answer.
+/// Returns whether the target responds to an HTTP request as a web server. A web server often
+/// ignores an RPC call, because it waits for a complete request line.
 bool isWebServer(ProbeRun &run, const HdfsTarget &target)
 {
     ProbeSocket socket(run, target.host, target.port);
@@ -64,17 +67,18 @@ bool isWebServer(ProbeRun &run, const HdfsTarget &target)
            socket.read(5) == "HTTP/" && !socket.readUntil("IPC port", 400).endsWith("IPC port");
 }
 
-/// The first line of an error, without the stack trace.
-QString errorIn(const HadoopReply &reply, const ProbeRun &run)
+/// Returns the first line of a reply's error message, without the stack trace.
+QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
 {
     return run.quoted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Why there was no reply, where more can be said than `fault` does.
-ProbeFault explained(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
-                     const HdfsTarget &target)
+/// Returns a more specific error than `fault` if the target may be an HA nameservice or is a web
+/// server. Otherwise returns `fault`.
+ProbeFault refineConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
+                                 const HdfsTarget &target)
 {
-    if (nameNode.isUnknown() && !target.namesPort)
+    if (nameNode.isUnknown() && !target.hasExplicitPort)
         return {fault.summary,
                 Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
                          "DAS does not follow a failover")};
@@ -85,8 +89,9 @@ ProbeFault explained(const ProbeFault &fault, ProbeRun &run, const NameNode &nam
     return fault;
 }
 
-/// A refusal in the first reply, after which nothing else can be asked; an empty summary if none.
-ProbeFault refusalIn(const HadoopReply &reply, const ProbeRun &run, const QString &server)
+/// Returns the error in the NameNode's first reply that prevents further calls. The summary is
+/// empty if there is none.
+ProbeFault findFatalReplyFault(const HadoopReply &reply, const ProbeRun &run, const QString &server)
 {
     constexpr int kNoSuchProtocol = 3;
     if (reply.failedWith("AccessControlException"_L1) &&
@@ -100,45 +105,47 @@ ProbeFault refusalIn(const HadoopReply &reply, const ProbeRun &run, const QStrin
     if (reply.failedWith("RetriableException"_L1))
         return {Text::tr("%1 is still starting").arg(server), Text::tr("Test again in a minute")};
     if (reply.status == HadoopStatus::Fatal)
-        return {Text::tr("%1 refuses the connection: %2").arg(server, errorIn(reply, run)),
+        return {Text::tr("%1 refuses the connection: %2").arg(server, firstErrorLine(reply, run)),
                 Text::tr("Check the NameNode's log")};
-    if (!messageOf<wire::FsStats>(reply) && !reply.failedWith("StandbyException"_L1))
-        return {Text::tr("The NameNode responds with an error: %1").arg(errorIn(reply, run)),
+    if (!parseReplyBody<wire::FsStats>(reply) && !reply.failedWith("StandbyException"_L1))
+        return {Text::tr("The NameNode responds with an error: %1").arg(firstErrorLine(reply, run)),
                 Text::tr("Check the NameNode's log")};
     return {};
 }
 
-/// Hadoop tells its version to its superuser only; the run's facts say it where it is told.
-void passServer(ProbeRun &run, NameNode &nameNode, const HadoopReply &first)
+/// Reports the server check with the Hadoop version, which a NameNode only shows to its superuser.
+void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply &firstReply)
 {
     QJsonObject facts;
-    if (first.serverVersion != 0)
-        facts.insert(u"ipcVersion"_s, first.serverVersion);
-    const auto version = messageOf<wire::VersionReply>(nameNode.call(kVersion));
-    const QString name =
+    if (firstReply.serverVersion != 0)
+        facts.insert(u"ipcVersion"_s, firstReply.serverVersion);
+    const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionMethod));
+    const QString versionText =
         version ? run.quoted(QString::fromStdString(version->info().software_version()))
                 : QString();
-    if (name.isEmpty())
+    if (versionText.isEmpty())
         return run.report(u"server"_s, ProbeStatus::Passed,
                           Text::tr("A NameNode. Only its superuser can see the version"), {},
                           facts);
-    facts.insert(u"version"_s, name);
-    // Hadoop 2.6.0 or later (facts: event store, hdfs).
-    const bool isOld = QVersionNumber::fromString(name) < QVersionNumber(2, 6);
+    facts.insert(u"version"_s, versionText);
+    // DAS needs Hadoop 2.6.0 or later (facts: event store, hdfs).
+    const bool isOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
     run.report(u"server"_s, isOld ? ProbeStatus::Warned : ProbeStatus::Passed,
-               Text::tr("A NameNode of Hadoop %1").arg(name),
+               Text::tr("A NameNode of Hadoop %1").arg(versionText),
                isOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
 }
 
-/// True if it is the active one.
-bool checkState(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
+/// Reports the high-availability state of the NameNode. Returns false and skips the remaining
+/// checks unless the NameNode is active.
+bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &stats)
 {
-    static const QStringList names{u"initializing"_s, u"active"_s, u"standby"_s, u"observer"_s};
-    const auto status = messageOf<wire::ServiceStatus>(nameNode.call(kServiceStatus));
+    static const QStringList stateNames{u"initializing"_s, u"active"_s, u"standby"_s,
+                                        u"observer"_s};
+    const auto status = parseReplyBody<wire::ServiceStatus>(nameNode.call(kServiceStatusMethod));
     QString state = stats.failedWith("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // A NameNode without high availability says "initializing" or refuses to answer, and works.
-    if (status && status->state() > 1 && status->state() < names.size())
-        state = names.at(status->state());
+    // A working NameNode without high availability reports "initializing" or rejects the call.
+    if (status && status->state() > 1 && status->state() < stateNames.size())
+        state = stateNames.at(status->state());
     if (state == "active"_L1) {
         run.report(u"state"_s, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
                    {{u"state"_s, state}});
@@ -155,14 +162,14 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
 {
     wire::SafeModeRequest request;
     request.set_action(kSafeModeGet);
-    const ProbeResult<HadoopReply> answer =
-        nameNode.call(kSafeMode, QByteArray::fromStdString(request.SerializeAsString()));
-    const auto reply = messageOf<wire::SafeModeReply>(answer);
+    const ProbeResult<HadoopReply> rpcReply =
+        nameNode.call(kSafeModeMethod, QByteArray::fromStdString(request.SerializeAsString()));
+    const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
     if (!reply)
-        return run.report(
-            u"safe-mode"_s, ProbeStatus::Skipped,
-            answer ? Text::tr("The NameNode does not provide this: %1").arg(errorIn(*answer, run))
-                   : answer.error().summary);
+        return run.report(u"safe-mode"_s, ProbeStatus::Skipped,
+                          rpcReply ? Text::tr("The NameNode does not provide this: %1")
+                                         .arg(firstErrorLine(*rpcReply, run))
+                                   : rpcReply.error().summary);
     run.report(
         u"safe-mode"_s, reply->is_on() ? ProbeStatus::Warned : ProbeStatus::Passed,
         reply->is_on() ? Text::tr("The NameNode is in safe mode, which is read-only")
@@ -173,7 +180,7 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
         {{u"safeMode"_s, reply->is_on()}});
 }
 
-CheckResult spaceVerdict(const wire::FsStats &stats)
+CheckResult checkHdfsSpace(const wire::FsStats &stats)
 {
     if (stats.capacity() == 0)
         return {ProbeStatus::Failed, Text::tr("No DataNode has joined, so HDFS has no space"),
@@ -184,12 +191,12 @@ CheckResult spaceVerdict(const wire::FsStats &stats)
                     .arg(stats.missing_blocks())
                     .arg(stats.corrupt_blocks()),
                 Text::tr("Start the missing DataNodes, then run hdfs fsck /")};
-    const QString left = sizeText(stats.remaining());
-    const QString all = sizeText(stats.capacity());
-    if (double(stats.remaining()) < kLittle * double(stats.capacity()))
-        return {ProbeStatus::Warned, Text::tr("Only %1 of %2 are free").arg(left, all),
+    const QString freeText = sizeText(stats.remaining());
+    const QString capacityText = sizeText(stats.capacity());
+    if (double(stats.remaining()) < kMinFreeSpaceRatio * double(stats.capacity()))
+        return {ProbeStatus::Warned, Text::tr("Only %1 of %2 are free").arg(freeText, capacityText),
                 Text::tr("Add space to the DataNodes")};
-    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(left, all)};
+    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(freeText, capacityText)};
 }
 
 void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
@@ -197,27 +204,29 @@ void checkCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats
     QJsonObject facts{{u"capacity"_s, qint64(stats.capacity())},
                       {u"used"_s, qint64(stats.used())},
                       {u"remaining"_s, qint64(stats.remaining())}};
-    if (const auto reply = messageOf<wire::ServerDefaultsReply>(nameNode.call(kServerDefaults))) {
+    if (const auto reply =
+            parseReplyBody<wire::ServerDefaultsReply>(nameNode.call(kServerDefaultsMethod))) {
         facts.insert(u"replication"_s, qint64(reply->defaults().replication()));
         facts.insert(u"blockSize"_s, qint64(reply->defaults().block_size()));
     }
-    const CheckResult space = spaceVerdict(stats);
+    const CheckResult space = checkHdfsSpace(stats);
     run.report(u"capacity"_s, space.status, space.summary, space.hint, facts);
 }
 
-/// The owner and mode of the folder that DAS writes in, or of the one in which it has to make it.
-void checkWriting(ProbeRun &run, NameNode &nameNode)
+/// Checks that the user may write to the HDFS index folder, or to the root folder if the index
+/// folder does not exist yet.
+void checkWritePermission(ProbeRun &run, NameNode &nameNode)
 {
-    constexpr quint32 kOwnerWrites = 0200;
-    constexpr quint32 kAnybodyWrites = 0002;
-    QString path = kDataFolder;
+    constexpr quint32 kOwnerWriteBit = 0200;
+    constexpr quint32 kOthersWriteBit = 0002;
+    QString path = kHdfsIndexFolder;
     std::optional<wire::FileStatusReply> reply;
-    for (const QString &folder : {kDataFolder, u"/"_s}) {
+    for (const QString &folder : {kHdfsIndexFolder, u"/"_s}) {
         wire::PathRequest request;
         request.set_path(folder.toStdString());
         path = folder;
-        reply = messageOf<wire::FileStatusReply>(
-            nameNode.call(kFileInfo, QByteArray::fromStdString(request.SerializeAsString())));
+        reply = parseReplyBody<wire::FileStatusReply>(
+            nameNode.call(kFileInfoMethod, QByteArray::fromStdString(request.SerializeAsString())));
         if (reply && reply->has_file())
             break;
     }
@@ -228,12 +237,12 @@ void checkWriting(ProbeRun &run, NameNode &nameNode)
     const quint32 mode = reply->file().permission().mode();
     const QJsonObject facts{{u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(mode)}};
     const QString user = NameNode::user();
-    if ((mode & kAnybodyWrites) != 0 || (owner == user && (mode & kOwnerWrites) != 0))
+    if ((mode & kOthersWriteBit) != 0 || (owner == user && (mode & kOwnerWriteBit) != 0))
         return run.report(u"writing"_s, ProbeStatus::Passed,
                           Text::tr("%1 can write to %2").arg(user, path), {}, facts);
     run.report(u"writing"_s, ProbeStatus::Warned,
                Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path),
-               path == kDataFolder
+               path == kHdfsIndexFolder
                    ? Text::tr("Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1").arg(owner)
                    : Text::tr("As %1, with the user who runs DAS on every node: hdfs dfs -mkdir "
                               "/_data; hdfs dfs -chown USER /_data")
@@ -241,13 +250,14 @@ void checkWriting(ProbeRun &run, NameNode &nameNode)
                facts);
 }
 
-/// Only its web pages tell everybody which DataNodes a NameNode has.
-QStringList dataNodesOf(ProbeRun &run, const HdfsTarget &target)
+/// Returns the DataNodes (host:port) from the NameNode's web interface, which needs no privileges.
+/// Returns an empty list if the web interface does not list them.
+QStringList fetchDataNodes(ProbeRun &run, const HdfsTarget &target)
 {
     constexpr qsizetype kMaxPageLength = qsizetype(4) * 1024 * 1024;
-    for (const int port : kWebPorts) {
-        ProbeRun part = run.part(std::chrono::milliseconds(run.remainingMs() / 3));
-        ProbeSocket socket(part, target.host, port);
+    for (const int port : kNameNodeWebPorts) {
+        ProbeRun limitedRun = run.part(std::chrono::milliseconds(run.remainingMs() / 3));
+        ProbeSocket socket(limitedRun, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
                 "GET /jmx?qry=Hadoop:service=NameNode,name=NameNodeInfo HTTP/1.0\r\n\r\n"))
@@ -255,16 +265,17 @@ QStringList dataNodesOf(ProbeRun &run, const HdfsTarget &target)
         QByteArray page;
         while (page.size() < kMaxPageLength && socket.failure() == SocketFailure::None)
             page += socket.readSome(kMaxPageLength);
-        if (const QStringList found = dataNodesIn(page); !found.isEmpty())
-            return found;
+        if (const QStringList dataNodes = dataNodesIn(page); !dataNodes.isEmpty())
+            return dataNodes;
     }
     return {};
 }
 
-/// Files travel between the nodes and the DataNodes, at the addresses under which those joined.
+/// Checks that each DataNode accepts connections at its registered address, because the nodes
+/// exchange file data directly with the DataNodes.
 void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
 {
-    const QStringList nodes = dataNodesOf(run, target);
+    const QStringList nodes = fetchDataNodes(run, target);
     if (nodes.isEmpty())
         return run.report(u"data-nodes"_s, ProbeStatus::Skipped,
                           Text::tr("Not tested: the NameNode's web pages do not list them"));
@@ -288,20 +299,21 @@ void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
 
 void testNameNode(ProbeRun &run, const HdfsTarget &target)
 {
-    // What is left at the end is for the question whether a web server is silent there.
-    ProbeRun part = run.part(run.budget() * 4 / 5);
-    NameNode nameNode(part, target.host, target.port);
-    const ProbeResult<HadoopReply> stats = nameNode.call(kFsStats);
-    const ProbeFault fault = stats ? refusalIn(*stats, run, hostPort(target.host, target.port))
-                                   : explained(stats.error(), run, nameNode, target);
+    // A fifth of the time budget is reserved for testing whether a silent port is a web server.
+    ProbeRun limitedRun = run.part(run.budget() * 4 / 5);
+    NameNode nameNode(limitedRun, target.host, target.port);
+    const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsMethod);
+    const ProbeFault fault =
+        stats ? findFatalReplyFault(*stats, run, hostPort(target.host, target.port))
+              : refineConnectionFault(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
         return run.giveUp(u"server"_s, fault, Text::tr("The NameNode does not respond"));
-    passServer(run, nameNode, *stats);
-    if (!checkState(run, nameNode, *stats))
+    reportNameNodeVersion(run, nameNode, *stats);
+    if (!checkNameNodeState(run, nameNode, *stats))
         return;
     checkSafeMode(run, nameNode);
-    checkCapacity(run, nameNode, messageOf<wire::FsStats>(stats).value_or(wire::FsStats()));
-    checkWriting(run, nameNode);
+    checkCapacity(run, nameNode, parseReplyBody<wire::FsStats>(stats).value_or(wire::FsStats()));
+    checkWritePermission(run, nameNode);
     checkDataNodes(run, target);
 }
 
@@ -314,7 +326,8 @@ QList<ProbeTask> hdfsTasks(const ProbeInput &input)
         !input.profile->traits.analyticsFileSystem || !match.hasMatch())
         return {};
     const HdfsTarget target{match.captured(1),
-                            match.captured(2).isEmpty() ? kDefaultPort : match.captured(2).toInt(),
+                            match.captured(2).isEmpty() ? kDefaultNameNodePort
+                                                        : match.captured(2).toInt(),
                             !match.captured(2).isEmpty()};
     return {{u"hdfs"_s,
              hostPort(target.host, target.port),

@@ -13,35 +13,37 @@ namespace {
 
 constexpr int kGreetingTimeoutMs = 4000;
 constexpr qsizetype kPasswordSize = 16;
-/// Version, time-out, session id, password with its length; since 3.4 one byte more.
-constexpr qsizetype kShortAnswer = 4 + 4 + 8 + 4 + kPasswordSize;
-constexpr qsizetype kLongAnswer = kShortAnswer + 1;
-/// What "srvr" prints has some hundred bytes.
+/// A connect response contains the protocol version, the timeout, the session ID and the password
+/// with its length. Since ZooKeeper 3.4 it has one more byte.
+constexpr qsizetype kShortResponseSize = 4 + 4 + 8 + 4 + kPasswordSize;
+constexpr qsizetype kLongResponseSize = kShortResponseSize + 1;
+/// The size limit for the output of the command "srvr", which normally has a few hundred bytes.
 constexpr qsizetype kMaxStatusLength = 4096;
 
 template <typename Number>
-void append(QByteArray &bytes, Number number)
+void appendBigEndian(QByteArray &bytes, Number number)
 {
     char encoded[sizeof(Number)];
     qToBigEndian(number, encoded);
     bytes.append(encoded, sizeof encoded);
 }
 
-/// The request "close the session", with its length.
-QByteArray goodbye()
+/// Returns ZooKeeper's closeSession request, including the length prefix.
+QByteArray closeSessionRequest()
 {
     constexpr qint32 kCloseSession = -11;
     QByteArray bytes;
-    append<qint32>(bytes, 8);
-    append<qint32>(bytes, 1);
-    append<qint32>(bytes, kCloseSession);
+    appendBigEndian<qint32>(bytes, 8);
+    appendBigEndian<qint32>(bytes, 1);
+    appendBigEndian<qint32>(bytes, kCloseSession);
     return bytes;
 }
 
-/// A server that closes the connection may be one that has no quorum.
+/// Returns whether the server reports that it is not serving requests. Such a server closes client
+/// connections until it has joined a quorum.
 bool lacksQuorum(ProbeRun &run, const QString &host, int port)
 {
-    const Result<ZooKeeperStatus> status = askZooKeeperStatus(run, host, port);
+    const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port);
     return status && !status->isServing;
 }
 
@@ -58,79 +60,81 @@ QStringList quorumOf(const EventStorePlan &store)
     return quorum;
 }
 
-QByteArray zooKeeperRequest(int timeoutMs)
+QByteArray zooKeeperConnectRequest(int timeoutMs)
 {
     QByteArray request;
-    append<qint32>(request, 0); // version of the protocol
-    append<qint64>(request, 0); // last transaction seen
-    append<qint32>(request, timeoutMs);
-    append<qint64>(request, 0); // no session yet
-    append<qint32>(request, qint32(kPasswordSize));
+    appendBigEndian<qint32>(request, 0); // The protocol version.
+    appendBigEndian<qint64>(request, 0); // The ID of the last transaction that the client has seen.
+    appendBigEndian<qint32>(request, timeoutMs);
+    appendBigEndian<qint64>(request, 0); // The session ID 0 requests a new session.
+    appendBigEndian<qint32>(request, qint32(kPasswordSize));
     request.append(kPasswordSize, '\0');
-    request.append('\0'); // not content with a read-only server
+    request.append('\0'); // The client does not accept a read-only server.
     QByteArray frame;
-    append<qint32>(frame, qint32(request.size()));
+    appendBigEndian<qint32>(frame, qint32(request.size()));
     return frame + request;
 }
 
-Result<qsizetype> zooKeeperAnswerSize(const QByteArray &fourBytes)
+Result<qsizetype> zooKeeperResponseSize(const QByteArray &fourBytes)
 {
     if (fourBytes.size() == 4) {
         const auto size = qFromBigEndian<qint32>(fourBytes.constData());
-        if (size == kShortAnswer || size == kLongAnswer)
+        if (size == kShortResponseSize || size == kLongResponseSize)
             return size;
     }
     return fail(Text::tr("not a response of ZooKeeper"));
 }
 
-qint64 zooKeeperSessionId(const QByteArray &answer)
+qint64 zooKeeperSessionId(const QByteArray &response)
 {
-    const char *bytes = answer.constData();
-    if ((answer.size() != kShortAnswer && answer.size() != kLongAnswer) ||
+    const char *bytes = response.constData();
+    if ((response.size() != kShortResponseSize && response.size() != kLongResponseSize) ||
         qFromBigEndian<qint32>(bytes) != 0 ||
         qFromBigEndian<qint32>(bytes + 16) != qint32(kPasswordSize))
         return 0;
     return qFromBigEndian<qint64>(bytes + 8);
 }
 
-Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &answer)
+Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response)
 {
-    const QString text = QString::fromUtf8(answer.first(std::min(answer.size(), kMaxStatusLength)));
+    const QString text =
+        QString::fromUtf8(response.first(std::min(response.size(), kMaxStatusLength)));
     if (text.contains(u"not currently serving requests"_s))
         return ZooKeeperStatus{};
-    static const QRegularExpression version(u"^Zookeeper version: ([0-9][0-9.]{0,20}[0-9])"_s,
-                                            QRegularExpression::MultilineOption);
-    static const QRegularExpression mode(u"^Mode: ([a-z-]{1,20})$"_s,
-                                         QRegularExpression::MultilineOption);
-    const QRegularExpressionMatch foundMode = mode.match(text);
-    if (!foundMode.hasMatch())
+    static const QRegularExpression versionPattern(
+        u"^Zookeeper version: ([0-9][0-9.]{0,20}[0-9])"_s, QRegularExpression::MultilineOption);
+    static const QRegularExpression modePattern(u"^Mode: ([a-z-]{1,20})$"_s,
+                                                QRegularExpression::MultilineOption);
+    const QRegularExpressionMatch modeMatch = modePattern.match(text);
+    if (!modeMatch.hasMatch())
         return fail(Text::tr("it does not respond to srvr"));
-    return ZooKeeperStatus{true, version.match(text).captured(1), foundMode.captured(1)};
+    return ZooKeeperStatus{true, versionPattern.match(text).captured(1), modeMatch.captured(1)};
 }
 
 ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port)
 {
     ProbeSocket socket(run, host, port);
-    QByteArray head;
-    if (socket.connectToHost() && socket.write(zooKeeperRequest(kGreetingTimeoutMs)))
-        head = socket.read(4);
+    QByteArray firstBytes;
+    if (socket.connectToHost() && socket.write(zooKeeperConnectRequest(kGreetingTimeoutMs)))
+        firstBytes = socket.read(4);
     if (socket.failure() == SocketFailure::None) {
-        if (const Result<qsizetype> size = zooKeeperAnswerSize(head)) {
+        if (const Result<qsizetype> size = zooKeeperResponseSize(firstBytes)) {
             if (zooKeeperSessionId(socket.read(*size)) != 0) {
-                socket.write(goodbye());
+                socket.write(closeSessionRequest());
                 return socket.address();
             }
         } else {
-            head += socket.readUntil("\n", 60);
+            firstBytes += socket.readUntil("\n", 60);
         }
     }
-    const bool isForeign =
-        !head.isEmpty() && (socket.failure() == SocketFailure::None ||
-                            (socket.failure() == SocketFailure::Closed && head.size() > 4));
+    const bool isOtherProtocol =
+        !firstBytes.isEmpty() &&
+        (socket.failure() == SocketFailure::None ||
+         (socket.failure() == SocketFailure::Closed && firstBytes.size() > 4));
     const QString target = hostPort(host, port);
-    if (isForeign)
+    if (isOtherProtocol)
         return tl::unexpected(ProbeFault{
-            Text::tr("%1 is not a ZooKeeper server: %2").arg(target, protocolOf(head, run)),
+            Text::tr("%1 is not a ZooKeeper server: %2").arg(target, protocolOf(firstBytes, run)),
             Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
         return tl::unexpected(ProbeFault{
@@ -139,12 +143,13 @@ ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, i
     return tl::unexpected(socket.fault(u"ZooKeeper"_s));
 }
 
-Result<ZooKeeperStatus> askZooKeeperStatus(ProbeRun &run, const QString &host, int port)
+Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host, int port)
 {
     ProbeSocket socket(run, host, port);
     if (!socket.connectToHost() || !socket.write("srvr"))
         return fail(socket.fault(u"ZooKeeper"_s).summary);
-    return parseZooKeeperStatus(socket.read(kMaxStatusLength)); // it closes after the answer
+    // The server closes the connection after its response, which ends the read.
+    return parseZooKeeperStatus(socket.read(kMaxStatusLength));
 }
 
 } // namespace das

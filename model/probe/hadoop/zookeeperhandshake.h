@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Performs the start of the ZooKeeper protocol and the command "srvr" without libzookeeper, so
+/// that the ZooKeeper and HBase connection tests can report exactly why a server does not work.
+
 #include "probe/probe.h"
 #include "support/result.h"
 
@@ -8,31 +12,38 @@
 
 namespace das {
 
-/// What the command "srvr" says.
+/// The parsed output of the ZooKeeper command "srvr".
 struct ZooKeeperStatus {
     bool isServing = false;
-    QString version; ///< "3.4.13"
-    QString mode;    ///< "leader", "follower", "observer" or "standalone"
+    /// The ZooKeeper version, such as "3.4.13".
+    QString version;
+    /// The role of the server: "leader", "follower", "observer" or "standalone".
+    QString mode;
 
     bool operator==(const ZooKeeperStatus &) const = default;
 };
 
-/// The hosts of the quorum, each once; none where the events are not kept in HBase.
+/// Returns the distinct hosts of the ZooKeeper quorum. The list is empty unless the event store is
+/// HBase.
 QStringList quorumOf(const EventStorePlan &store);
 
-/// Asks for a new session.
-QByteArray zooKeeperRequest(int timeoutMs);
-/// The size of the answer that four bytes announce; an error if no ZooKeeper would send that.
-Result<qsizetype> zooKeeperAnswerSize(const QByteArray &fourBytes);
-/// The id of the session in an answer without its length; 0 if it has none, or is no such answer.
-qint64 zooKeeperSessionId(const QByteArray &answer);
-/// An error if the server does not answer that command, which it need not.
-Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &answer);
+/// Returns a ZooKeeper connect request for a new session, including the length prefix.
+QByteArray zooKeeperConnectRequest(int timeoutMs);
+/// Returns the size in bytes from the length prefix of a connect response. Fails if no ZooKeeper
+/// connect response has that size.
+Result<qsizetype> zooKeeperResponseSize(const QByteArray &fourBytes);
+/// Returns the session ID in a connect response without its length prefix. Returns 0 if the
+/// response is invalid or contains no session.
+qint64 zooKeeperSessionId(const QByteArray &response);
+/// Parses the response to "srvr". Fails if it is no status report, for example because the command
+/// is disabled.
+Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response);
 
-/// Asks a server for a session, to tell a server that does not speak ZooKeeper from one that does.
-/// Gives the address that the host's name stood for; the session is closed again.
+/// Opens and closes a ZooKeeper session, and returns the IP address of `host`. Fails if the server
+/// cannot be reached, is not a ZooKeeper server or has no quorum.
 ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, int port);
-/// What the server says of itself, where it is allowed to.
-Result<ZooKeeperStatus> askZooKeeperStatus(ProbeRun &run, const QString &host, int port);
+/// Sends the command "srvr" and returns the server's status. Fails if the server cannot be reached
+/// or the command is disabled.
+Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host, int port);
 
 } // namespace das

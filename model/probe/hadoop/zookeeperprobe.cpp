@@ -11,50 +11,52 @@ namespace das {
 
 namespace {
 
-struct Member {
+struct QuorumMember {
     QString host;
     int port = 0;
-    qsizetype count = 1; ///< of members in the quorum
+    /// The number of distinct servers in the ZooKeeper quorum.
+    qsizetype quorumSize = 1;
 };
 
-/// How many members the quorum can do without.
-QString quorumNeeds(const Member &member)
+/// Returns a sentence that states how many servers the ZooKeeper quorum needs.
+QString quorumRequirementText(const QuorumMember &member)
 {
-    if (member.count < 2)
+    if (member.quorumSize < 2)
         return Text::tr("It is the only server of the quorum");
     return Text::tr("The quorum needs %1 of its %2 servers")
-        .arg(member.count / 2 + 1)
-        .arg(member.count);
+        .arg(member.quorumSize / 2 + 1)
+        .arg(member.quorumSize);
 }
 
-bool checkSession(ProbeRun &run, const Member &member, const QString &address)
+bool checkSession(ProbeRun &run, const QuorumMember &member, const QString &address)
 {
     ZooKeeperSession session(run);
     const Result<> opened = session.open(address, member.port);
-    const Result<std::optional<QStringList>> answer =
+    const Result<std::optional<QStringList>> rootChildren =
         opened ? session.children(u"/"_s) : tl::unexpected(opened.error());
-    if (!answer) {
-        run.giveUp(u"session"_s, {answer.error().message, Text::tr("Check the log of that server")},
+    if (!rootChildren) {
+        run.giveUp(u"session"_s,
+                   {rootChildren.error().message, Text::tr("Check the log of that server")},
                    Text::tr("No session"));
         return false;
     }
     run.report(u"session"_s, ProbeStatus::Passed,
-               member.count > 1 ? Text::tr("Opens a session: the quorum is complete")
-                                : Text::tr("Opens a session"));
+               member.quorumSize > 1 ? Text::tr("Opens a session: the quorum is complete")
+                                     : Text::tr("Opens a session"));
     return true;
 }
 
-void checkRole(ProbeRun &run, const Member &member)
+void checkRole(ProbeRun &run, const QuorumMember &member)
 {
-    const Result<ZooKeeperStatus> status = askZooKeeperStatus(run, member.host, member.port);
+    const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
     if (!status || !status->isServing)
         return run.report(u"role"_s, ProbeStatus::Skipped,
                           Text::tr("It does not respond to the command srvr"));
     const QJsonObject facts{{u"mode"_s, status->mode}, {u"version"_s, status->version}};
-    if (member.count > 1 && status->mode == "standalone"_L1)
+    if (member.quorumSize > 1 && status->mode == "standalone"_L1)
         return run.report(
             u"role"_s, ProbeStatus::Failed,
-            Text::tr("It runs standalone, without the %1 other servers").arg(member.count - 1),
+            Text::tr("It runs standalone, without the %1 other servers").arg(member.quorumSize - 1),
             Text::tr("Add a server line for every server to each zoo.cfg, or enter only this "
                      "server in the plan"),
             facts);
@@ -62,13 +64,13 @@ void checkRole(ProbeRun &run, const Member &member)
                Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode), {}, facts);
 }
 
-void testMember(ProbeRun &run, const Member &member)
+void testMember(ProbeRun &run, const QuorumMember &member)
 {
     const ProbeResult<QString> address = readZooKeeperGreeting(run, member.host, member.port);
     if (!address) {
         ProbeFault fault = address.error();
         if (!fault.hint.isEmpty())
-            fault.hint.prepend(quorumNeeds(member) + u". "_s);
+            fault.hint.prepend(quorumRequirementText(member) + u". "_s);
         return run.giveUp(u"server"_s, fault, Text::tr("The server does not respond"));
     }
     run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
@@ -77,7 +79,7 @@ void testMember(ProbeRun &run, const Member &member)
         checkRole(run, member);
 }
 
-/// Two names of one machine are one member.
+/// Counts the servers of the quorum. Names that the plan maps to the same address count once.
 qsizetype memberCount(const QStringList &quorum, const QMap<QString, QString> &hosts)
 {
     QSet<QString> addresses;
@@ -91,10 +93,10 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
     const EventStorePlan &store = input.plan.eventStore;
     const QStringList quorum = quorumOf(store);
     const QMap<QString, QString> hosts = hostsOfPlan(input.plan);
-    const qsizetype count = memberCount(quorum, hosts);
+    const qsizetype quorumSize = memberCount(quorum, hosts);
     QList<ProbeTask> tasks;
     for (const QString &host : quorum) {
-        const Member member{host, store.zookeeperPort, count};
+        const QuorumMember member{host, store.zookeeperPort, quorumSize};
         tasks.append({u"zookeeper"_s,
                       hostPort(host, member.port),
                       u"eventStore/zookeeperQuorum"_s,

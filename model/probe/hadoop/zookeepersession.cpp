@@ -53,8 +53,8 @@ void stateChanged(zhandle_t *, int type, int state, const char *, void *connecte
         static_cast<QSemaphore *>(connected)->release();
 }
 
-/// libzookeeper's log: what matters of it is in the codes that it returns.
-void noLog(const char *) {}
+/// Discards the log output of libzookeeper, whose return codes carry the relevant information.
+void discardLogMessage(const char *) {}
 
 } // namespace
 
@@ -62,9 +62,10 @@ ZooKeeperSession::~ZooKeeperSession()
 {
     if (m_handle == nullptr)
         return;
-    // To say goodbye takes libzookeeper seconds where the server hangs: it is left to itself then.
+    // zookeeper_close() blocks for seconds if the server hangs, so it then runs in a detached
+    // thread.
     if (m_isHanging)
-        std::thread([handle = m_handle, stillTold = m_connected] {
+        std::thread([handle = m_handle, keepAlive = m_connected] {
             zookeeper_close(handle);
         }).detach();
     else
@@ -75,7 +76,7 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
 {
     const QString server = hostPort(address, port);
     m_handle = zookeeper_init2(server.toUtf8().constData(), stateChanged, kSessionTimeoutMs,
-                               nullptr, m_connected.get(), 0, noLog);
+                               nullptr, m_connected.get(), 0, discardLogMessage);
     if (m_handle == nullptr)
         return fail(Text::tr("%1 is not a valid ZooKeeper address").arg(server));
     m_isHanging = !m_run.waitUntil([this](int ms) { return m_connected->tryAcquire(1, ms); });

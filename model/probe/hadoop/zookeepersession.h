@@ -23,13 +23,16 @@ public:
     ~ZooKeeperSession();
     Q_DISABLE_COPY_MOVE(ZooKeeperSession)
 
-    /// Opens it with that server alone.
+    /// Opens a session with a single server. Fails if the address is invalid or the time budget
+    /// expires.
     Result<> open(const QString &address, int port);
-    /// What a znode holds; nothing if there is no such znode.
+    /// Returns the data of a znode, or std::nullopt if the znode does not exist. Fails on a
+    /// timeout, denied access or another ZooKeeper error.
     Result<std::optional<QByteArray>> data(const QString &path);
-    /// The names of a znode's children; nothing if there is no such znode.
+    /// Returns the names of a znode's children, or std::nullopt if the znode does not exist. Fails
+    /// on a timeout, denied access or another ZooKeeper error.
     Result<std::optional<QStringList>> children(const QString &path);
-    /// Whether the last question was about a znode that is closed to us.
+    /// Returns whether ZooKeeper denied access in the last request.
     bool isForbidden() const { return m_isForbidden; }
 
 private:
@@ -40,7 +43,8 @@ private:
     ProbeRun &m_run;
     std::shared_ptr<QSemaphore> m_connected = std::make_shared<QSemaphore>();
     _zhandle *m_handle = nullptr;
-    bool m_isHanging = false; ///< a wait was given up
+    /// True after the server failed to respond within the time budget.
+    bool m_isHanging = false;
     bool m_isForbidden = false;
 };
 
