@@ -16,7 +16,7 @@ namespace {
 QStringList passwordsToCreate(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan);
-    for (const ClusterPlan &server : administeredServers(plan))
+    for (const ClusterPlan &server : serversNeedingAdministrator(plan))
         names.removeOne(passwordName(plan, server.connection()));
     return names;
 }
@@ -34,14 +34,14 @@ void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
             context.print((done.created.contains(database.name) ? u"created  "_s : u"there    "_s) +
                           database.name);
     }
-    for (const QString &name : done.filled)
+    for (const QString &name : done.initialized)
         context.print(u"tables   "_s + name);
 }
 
 /// The SQL for the other servers, and what their administrators do with it.
 void printForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
-    for (const ClusterPlan &server : administeredServers(work.plan)) {
+    for (const ClusterPlan &server : serversNeedingAdministrator(work.plan)) {
         const DatabaseConnection &connection = server.connection();
         const QString file = databasesFile(work.plan, connection);
         context.message(

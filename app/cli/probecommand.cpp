@@ -35,7 +35,7 @@ QJsonObject objectOf(const ProbeReport &report)
             {u"summary"_s, report.summary},
             {u"hint"_s, report.hint},
             {u"facts"_s, report.facts},
-            {u"tookMs"_s, qint64(report.took.count())}};
+            {u"tookMs"_s, qint64(report.duration.count())}};
 }
 
 /// The names of --only, each of which is one of the catalog's. That of the databases once was

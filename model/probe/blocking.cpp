@@ -13,13 +13,14 @@ namespace das {
 
 namespace {
 
-/// One that hangs does so for its whole time; few others may wait behind it.
-constexpr qsizetype kTasksAtOnce = 128;
+/// The number of threads is high because a call to a hanging server blocks its thread for the whole
+/// time budget.
+constexpr qsizetype kMaxParallelCalls = 128;
 
 } // namespace
 
-Result<> askProgram(const ProbeRun &run, const ProgramCall &call,
-                    const std::function<void(const QByteArray &line)> &take)
+Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
+                          const std::function<void(const QByteArray &line)> &onLine)
 {
     QProcess process;
     process.setProcessEnvironment(call.environment);
@@ -28,7 +29,7 @@ Result<> askProgram(const ProbeRun &run, const ProgramCall &call,
     const bool hasEnded = run.waitUntil([&](int ms) {
         process.waitForReadyRead(ms);
         while (process.canReadLine())
-            take(process.readLine().trimmed());
+            onLine(process.readLine().trimmed());
         return process.state() == QProcess::NotRunning;
     });
     if (!hasEnded) {
@@ -39,22 +40,23 @@ Result<> askProgram(const ProbeRun &run, const ProgramCall &call,
     if (process.error() != QProcess::FailedToStart &&
         process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
         return {};
-    const QString said = QString::fromUtf8(process.readAllStandardError());
+    const QString errorOutput = QString::fromUtf8(process.readAllStandardError());
     return fail(Text::tr("%1 was interrupted: %2")
-                    .arg(call.program, run.quoted(said.isEmpty() ? process.errorString() : said)));
+                    .arg(call.program, run.redacted(errorOutput.isEmpty() ? process.errorString()
+                                                                          : errorOutput)));
 }
 
-void sideBySide(qsizetype count, const std::function<void(qsizetype)> &work)
+void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function)
 {
-    std::atomic<qsizetype> next = 0;
-    const auto workOn = [&] {
-        for (qsizetype i = next++; i < count; i = next++)
-            work(i);
+    std::atomic<qsizetype> nextIndex = 0;
+    const auto processIndexes = [&] {
+        for (qsizetype i = nextIndex++; i < count; i = nextIndex++)
+            function(i);
     };
     std::vector<std::thread> threads;
-    for (qsizetype i = 1; i < std::min(count, kTasksAtOnce); ++i)
-        threads.emplace_back(workOn);
-    workOn();
+    for (qsizetype i = 1; i < std::min(count, kMaxParallelCalls); ++i)
+        threads.emplace_back(processIndexes);
+    processIndexes();
     for (std::thread &thread : threads)
         thread.join();
 }

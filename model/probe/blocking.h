@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Helps the connection tests to run external programs and blocking library calls within their time
+/// budget, and in parallel.
+
 #include "probe/probe.h"
 #include "support/result.h"
 
@@ -12,9 +16,7 @@
 
 namespace das {
 
-// What blocks, kept within the budget of a run: programs, calls of libraries, many of them at once.
-
-/// A program that is given its input, and answers in lines.
+/// A helper program to run, with its arguments, standard input and environment.
 struct ProgramCall {
     QString program;
     QStringList arguments;
@@ -22,17 +24,20 @@ struct ProgramCall {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
 };
 
-/// Runs it until it ends, or is killed when `run` is over; an error where it failed by itself. Its
-/// input stays open until then.
-Result<> askProgram(const ProbeRun &run, const ProgramCall &call,
-                    const std::function<void(const QByteArray &line)> &take);
+/// Runs a program and passes each line of its standard output to `onLine`.
+///
+/// Standard input stays open while the program runs. If the time budget expires or `run` is
+/// cancelled, the program is killed and the call succeeds. Fails if the program cannot be started,
+/// crashes or exits with an error.
+Result<> runHelperProgram(const ProbeRun &run, const ProgramCall &call,
+                          const std::function<void(const QByteArray &line)> &onLine);
 
-/// Calls `work` for each number from 0 to `count` - 1, many of them at the same time, and returns
-/// when all have ended.
-void sideBySide(qsizetype count, const std::function<void(qsizetype)> &work);
+/// Calls `function` for each index from 0 to `count` - 1 in parallel threads, and returns when all
+/// calls have finished.
+void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function);
 
-/// Calls `interrupt` in a thread of its own as soon as the run is over, unless it is destroyed
-/// before: for calls of libraries that block.
+/// Interrupts a blocking library call. Calls `interrupt` from another thread when the time budget
+/// of the run expires or the run is cancelled, unless the watchdog is destroyed first.
 class Watchdog {
 public:
     Watchdog(const ProbeRun &run, std::function<void()> interrupt)

@@ -10,36 +10,37 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kNoticeableMs = 1000;
-constexpr qint64 kHarmfulMs = 30'000;
+constexpr qint64 kToleratedSkewMs = 1000;
+constexpr qint64 kHarmfulSkewMs = 30'000;
 
 } // namespace
 
-CheckResult clockDifference(const QString &server, const QDateTime &theirs, const QDateTime &ours,
-                            std::chrono::milliseconds resolution)
+CheckResult clockDifference(const QString &server, const QDateTime &serverTime,
+                            const QDateTime &localTime, std::chrono::milliseconds resolution)
 {
-    // A coarse clock says the time at which its unit began.
-    const qint64 begin = ours.msecsTo(theirs);
-    const qint64 end = begin + resolution.count();
-    const qint64 difference = begin > 0 ? begin : std::min<qint64>(0, end);
-    CheckResult issue;
-    issue.facts.insert(u"differenceMs"_s, difference);
+    // The server's time is rounded down, so its real time may be up to `resolution` later.
+    const qint64 minDifferenceMs = localTime.msecsTo(serverTime);
+    const qint64 maxDifferenceMs = minDifferenceMs + resolution.count();
+    const qint64 difference =
+        minDifferenceMs > 0 ? minDifferenceMs : std::min<qint64>(0, maxDifferenceMs);
+    CheckResult result;
+    result.facts.insert(u"differenceMs"_s, difference);
     const QString seconds = secondsText(std::chrono::milliseconds(std::abs(difference)));
-    if (std::abs(difference) <= kNoticeableMs) {
-        issue.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
-        return issue;
+    if (std::abs(difference) <= kToleratedSkewMs) {
+        result.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
+        return result;
     }
-    issue.status = ProbeStatus::Warned;
-    issue.summary =
+    result.status = ProbeStatus::Warned;
+    result.summary =
         difference > 0
             ? Text::tr("The clock of %1 is %2 ahead of this computer's").arg(server, seconds)
             : Text::tr("The clock of %1 is %2 behind this computer's").arg(server, seconds);
-    issue.hint =
-        std::abs(difference) <= kHarmfulMs
+    result.hint =
+        std::abs(difference) <= kHarmfulSkewMs
             ? Text::tr("Synchronize the clocks of all hosts (NTP)")
             : Text::tr("Synchronize the clocks of all hosts (NTP) before the first start. "
                        "Otherwise HBase rejects region servers, and events get wrong times");
-    return issue;
+    return result;
 }
 
 std::optional<QDateTime> parseHttpDate(const QString &text)

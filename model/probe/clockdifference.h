@@ -8,13 +8,16 @@
 
 namespace das {
 
-/// Compares what a server says its time is with the time of this machine: the nodes, HBase and the
-/// databases want clocks in step (facts: clustering, clocks). `resolution`: how coarse the server's
-/// answer is. The fact "differenceMs" is above 0 where the server is ahead.
-CheckResult clockDifference(const QString &server, const QDateTime &theirs, const QDateTime &ours,
-                            std::chrono::milliseconds resolution);
+/// Compares a server's clock with this computer's, and warns if they differ by more than a second.
+/// The nodes, HBase and the databases need synchronized clocks (facts: clustering, clocks).
+///
+/// `resolution` is the precision of `serverTime`. The fact "differenceMs" of the result is positive
+/// if the server is ahead.
+CheckResult clockDifference(const QString &server, const QDateTime &serverTime,
+                            const QDateTime &localTime, std::chrono::milliseconds resolution);
 
-/// The time in a Date header of HTTP, "Sun, 22 Nov 2026 04:09:41 GMT"; nothing if it is none.
+/// Parses an HTTP Date header such as "Sun, 22 Nov 2026 04:09:41 GMT". Returns std::nullopt if the
+/// text is invalid.
 std::optional<QDateTime> parseHttpDate(const QString &text);
 
 } // namespace das

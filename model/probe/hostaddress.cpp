@@ -14,19 +14,21 @@ namespace das {
 
 namespace {
 
-/// Asks the resolver in a thread of its own: the call cannot be stopped, so when the budget is
-/// used up it is left behind, and ends by itself.
-Result<QHostInfo> lookUp(const QString &what, const ProbeRun &run)
+/// Looks up a host name or address, and fails if the time budget expires. The lookup cannot be
+/// cancelled, so it runs in a detached thread that may outlive this call.
+Result<QHostInfo> lookUpHost(const QString &nameOrAddress, const ProbeRun &run)
 {
     auto promise = std::make_shared<std::promise<QHostInfo>>();
     std::future<QHostInfo> future = promise->get_future();
-    std::thread([what, promise] { promise->set_value(QHostInfo::fromName(what)); }).detach();
+    std::thread([nameOrAddress, promise] {
+        promise->set_value(QHostInfo::fromName(nameOrAddress));
+    }).detach();
     if (run.waitUntil([&future](int ms) {
             return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
         }))
         return future.get();
     return fail(Text::tr("the name server did not respond for %1 within %2")
-                    .arg(what, secondsText(run.budget())));
+                    .arg(nameOrAddress, secondsText(run.budget())));
 }
 
 tl::unexpected<Error> failAsIpv6(const QString &host)
@@ -39,7 +41,7 @@ tl::unexpected<Error> failAsIpv6(const QString &host)
 
 Result<QStringList> resolveName(const QString &name, const ProbeRun &run)
 {
-    const Result<QHostInfo> info = lookUp(name, run);
+    const Result<QHostInfo> info = lookUpHost(name, run);
     if (!info)
         return tl::unexpected(info.error());
     QStringList addresses;
@@ -57,7 +59,7 @@ Result<QStringList> resolveName(const QString &name, const ProbeRun &run)
 
 Result<QString> resolveAddress(const QString &address, const ProbeRun &run)
 {
-    const Result<QHostInfo> info = lookUp(address, run);
+    const Result<QHostInfo> info = lookUpHost(address, run);
     if (!info)
         return tl::unexpected(info.error());
     return info->hostName() == address ? QString() : info->hostName();
@@ -65,13 +67,13 @@ Result<QString> resolveAddress(const QString &address, const ProbeRun &run)
 
 Result<QString> addressOf(const QString &host, const ProbeRun &run)
 {
-    const QString known = run.task().hosts.value(host, host);
-    const QHostAddress address(known);
+    const QString plannedHost = run.task().hosts.value(host, host);
+    const QHostAddress address(plannedHost);
     if (address.protocol() == QAbstractSocket::IPv6Protocol)
         return failAsIpv6(host);
     if (!address.isNull())
-        return known;
-    return resolveName(known, run).map([](const QStringList &addresses) {
+        return plannedHost;
+    return resolveName(plannedHost, run).map([](const QStringList &addresses) {
         return addresses.first();
     });
 }

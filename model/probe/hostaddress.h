@@ -1,24 +1,28 @@
 #pragma once
 
+/// \file
+/// Resolves host names for the connection tests, within their time budget. Only IPv4 is supported,
+/// because the product's start scripts restrict Java to IPv4.
+
 #include "probe/probe.h"
 #include "support/result.h"
 
 namespace das {
 
-// The products' launchers start Java with IPv4 only: probes know no other addresses either.
-
-/// Every address that this machine's resolver gives for `name`, within the run's budget; an error
-/// says that there is none, or that the resolver did not answer in time.
+/// Returns all IPv4 addresses of `name` from this computer's resolver. Fails if there are none or
+/// the time budget expires.
 Result<QStringList> resolveName(const QString &name, const ProbeRun &run);
 
-/// The name that this machine's resolver gives for an address; empty if it gives none.
+/// Returns the reverse DNS name of `address`, or an empty string if it has none. Fails if the time
+/// budget expires.
 Result<QString> resolveAddress(const QString &address, const ProbeRun &run);
 
-/// The address to connect to for a host of the plan: itself where it is an address, else what the
-/// plan's hosts table says (each node gets these lines), else what the resolver says.
+/// Returns the IPv4 address that the nodes will use for `host`: the host itself if it is an
+/// address, else its address in the plan, else the result of the resolver. Fails if there is no
+/// IPv4 address or the time budget expires.
 Result<QString> addressOf(const QString &host, const ProbeRun &run);
 
-/// "host:port", with brackets round an IPv6 address.
+/// Returns "host:port", with brackets around an IPv6 address.
 QString hostPort(const QString &host, int port);
 
 } // namespace das

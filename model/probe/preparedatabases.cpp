@@ -10,10 +10,12 @@ namespace das {
 
 namespace {
 
-/// Those of the pack that the servers of the plan may want, whatever their versions.
+/// Reads from the product pack every variant of the table scripts that the plan's database servers
+/// may need. Fails if the pack cannot be read.
 Result<TableScripts> readTableScripts(const ClusterWork &work)
 {
-    if (work.source.isEmpty()) // nodes that run have their tables
+    // A plan without a product pack describes existing nodes, whose tables already exist.
+    if (work.source.isEmpty())
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPackOf(*work.profile, work.source);
     if (!pack)
@@ -39,7 +41,7 @@ Result<TableScripts> readTableScripts(const ClusterWork &work)
 
 } // namespace
 
-QList<ClusterPlan> administeredServers(const ClusterPlan &plan)
+QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan)
 {
     QList<ClusterPlan> servers;
     for (const DatabaseServer &server : databaseServers(plan)) {
@@ -60,24 +62,26 @@ Result<PreparedDatabases> prepareDatabases(const ClusterWork &work, const Cancel
     if (!created)
         return tl::unexpected(created.error());
     return createMissingTables(input, *scripts, isCancelled)
-        .map([&created](const QStringList &filled) {
-            return PreparedDatabases{*created, filled};
+        .map([&created](const QStringList &initialized) {
+            return PreparedDatabases{*created, initialized};
         });
 }
 
 RolloutPreparation databasePreparation(const ClusterWork &work)
 {
     return [work](const CancelCheck &isCancelled) -> Result<QString> {
-        const Result<PreparedDatabases> done = prepareDatabases(work, isCancelled);
-        if (!done)
-            return tl::unexpected(done.error());
-        if (const QList<ClusterPlan> left = administeredServers(work.plan); !left.isEmpty())
+        const Result<PreparedDatabases> prepared = prepareDatabases(work, isCancelled);
+        if (!prepared)
+            return tl::unexpected(prepared.error());
+        if (const QList<ClusterPlan> manualServers =
+                serversNeedingAdministrator(work.plan); !manualServers.isEmpty())
             return fail(Text::tr("An administrator must create the databases of %1, with %2 from "
                                  "the bundles. Then deploy again without creating databases")
-                            .arg(left.first().connection().type->title, kDatabasesScript));
-        return done->filled.isEmpty() ? QString()
-                                      : Text::tr("created the tables of %n databases", nullptr,
-                                                 int(done->filled.size()));
+                            .arg(manualServers.first().connection().type->title, kDatabasesScript));
+        return prepared->initialized.isEmpty()
+                   ? QString()
+                   : Text::tr("created the tables of %n databases", nullptr,
+                              int(prepared->initialized.size()));
     };
 }
 

@@ -5,23 +5,26 @@
 
 namespace das {
 
-/// What the servers of the plan lacked, and have now.
+/// The changes that prepareDatabases() made on the database servers.
 struct PreparedDatabases {
-    QStringList created; ///< databases
-    QStringList filled;  ///< those that got their tables
+    /// The names of the databases that were created.
+    QStringList created;
+    /// The names of the databases in which tables were created.
+    QStringList initialized;
 };
 
-/// The servers of the plan that hold databases which their administrators make: the plan as each of
-/// them sees it.
-QList<ClusterPlan> administeredServers(const ClusterPlan &plan);
+/// Returns the database servers on which an administrator must create the databases, because DAS
+/// Setup cannot. Each server is given as a copy of the plan that contains only that server.
+QList<ClusterPlan> serversNeedingAdministrator(const ClusterPlan &plan);
 
-/// Creates what is missing of the plan's databases, and runs the scripts of the pack in those that
-/// have no tables: all that the servers want before their first start. What has tables is left
-/// alone, and so are administeredServers().
+/// Creates the missing databases of the plan, and runs the table scripts of the product pack in the
+/// databases that have no tables. Skips serversNeedingAdministrator(). Fails if the pack cannot be
+/// read, a database operation fails or the call is cancelled.
 Result<PreparedDatabases> prepareDatabases(const ClusterWork &work,
                                            const CancelCheck &isCancelled = {});
 
-/// The same as a step of rollout(), which ends there if there are administeredServers().
+/// Returns a deployment step that calls prepareDatabases(). The step also fails if an administrator
+/// must create some of the databases.
 RolloutPreparation databasePreparation(const ClusterWork &work);
 
 } // namespace das

@@ -33,7 +33,7 @@ ProbeRun::ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
     m_clock.start();
 }
 
-ProbeRun ProbeRun::part(std::chrono::milliseconds budget) const
+ProbeRun ProbeRun::subRun(std::chrono::milliseconds budget) const
 {
     return {m_task, budget, {}, [this] { return isCancelled(); }};
 }
@@ -47,9 +47,10 @@ int ProbeRun::remainingMs() const
 
 bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
 {
-    constexpr int kSliceMs = 50; // then it asks whether to go on
+    // The time budget and cancellation are checked after each interval.
+    constexpr int kPollIntervalMs = 50;
     while (const int remaining = remainingMs()) {
-        if (waitFor(std::min(kSliceMs, remaining)))
+        if (waitFor(std::min(kPollIntervalMs, remaining)))
             return true;
     }
     return false;
@@ -58,37 +59,37 @@ bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
 void ProbeRun::report(const QString &check, ProbeStatus status, const QString &summary,
                       const QString &hint, const QJsonObject &facts)
 {
-    const auto known = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
-    Q_ASSERT(known != m_task.checks.cend());
+    const auto definition = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
+    Q_ASSERT(definition != m_task.checks.cend());
     const qint64 now = m_clock.elapsed();
-    const std::chrono::milliseconds took(now - m_lastReportMs);
+    const std::chrono::milliseconds duration(now - m_lastReportMs);
     m_lastReportMs = now;
-    m_reported.append(check);
+    m_reportedChecks.append(check);
     if (m_sink)
-        m_sink({m_task.probe, check, known->title, m_task.target, m_task.where, status, summary,
-                hint, facts, took});
+        m_sink({m_task.probe, check, definition->title, m_task.target, m_task.where, status,
+                summary, hint, facts, duration});
 }
 
-void ProbeRun::skipRest(const QString &why)
+void ProbeRun::skipRest(const QString &skipReason)
 {
-    const QStringList done = m_reported;
+    const QStringList reportedChecks = m_reportedChecks;
     for (const ProbeCheck &check : std::as_const(m_task.checks)) {
-        if (!done.contains(check.id))
-            report(check.id, ProbeStatus::Skipped, why);
+        if (!reportedChecks.contains(check.id))
+            report(check.id, ProbeStatus::Skipped, skipReason);
     }
 }
 
-void ProbeRun::giveUp(const QString &check, const ProbeFault &fault, const QString &why,
-                      const QJsonObject &facts)
+void ProbeRun::failAndSkipRemaining(const QString &check, const ProbeFault &fault,
+                                    const QString &skipReason, const QJsonObject &facts)
 {
     report(check, ProbeStatus::Failed, fault.summary, fault.hint, facts);
-    skipRest(why);
+    skipRest(skipReason);
 }
 
-QString ProbeRun::quoted(const QString &foreign) const
+QString ProbeRun::redacted(const QString &externalText) const
 {
     constexpr qsizetype kMaxLength = 200;
-    QString text = foreign;
+    QString text = externalText;
     for (const QString &secret : m_task.secrets) {
         if (!secret.isEmpty())
             text.replace(secret, u"••••••••"_s);
@@ -103,7 +104,7 @@ QString ProbeRun::quoted(const QString &foreign) const
     return text.size() > kMaxLength ? text.first(kMaxLength - 1) + u'…' : text;
 }
 
-QMap<QString, QString> hostsOfPlan(const ClusterPlan &plan)
+QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
 {
     QMap<QString, QString> hosts;
     for (const NodePlan &node : plan.nodes) {

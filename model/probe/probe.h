@@ -1,5 +1,12 @@
 #pragma once
 
+/// \file
+/// Declares the building blocks of the connection tests, which the code calls probes.
+///
+/// A Probe turns a plan into one ProbeTask per server or host name. A task performs several checks
+/// and reports each result through a ProbeRun. `das-setup probe` and the wizard's connection tests
+/// run the tasks with ProbeRunner.
+
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 #include "profile/productprofile.h"
@@ -18,27 +25,37 @@
 namespace das {
 
 enum class ProbeStatus : quint8 { Passed, Warned, Failed, Skipped };
-/// "passed", "warned", "failed" or "skipped".
+/// Returns the untranslated name of a status: "passed", "warned", "failed" or "skipped".
 QString probeStatusName(ProbeStatus status);
 
-/// The name of the probe of the databases, whatever their servers are.
+/// The name of the connection test for database servers of every type.
 inline constexpr QLatin1StringView kDatabaseProbe{"databases"};
 
-/// What one check of a probe found. All texts are for users and translated; none holds a password.
+/// The result of one check of a connection test. Title, summary and hint are translated, and no
+/// text contains a password.
 struct ProbeReport {
-    QString probe;  ///< name of the probe: "hbase"
-    QString check;  ///< which of its checks: "sign-in"
-    QString title;  ///< the check in words: "Sign-in"
-    QString target; ///< what was asked: "10.100.7.53:3306"
-    QString where;  ///< key of the plan file that names the target: "eventStore/hdfs"
+    /// The name of the connection test, such as "hbase".
+    QString probe;
+    /// The ID of the check, such as "sign-in".
+    QString check;
+    /// The translated title of the check, such as "Sign-in".
+    QString title;
+    /// The server or host name that was tested, such as "10.100.7.53:3306".
+    QString target;
+    /// The key of the plan setting that names the target, such as "eventStore/hdfs".
+    QString where;
     ProbeStatus status = ProbeStatus::Skipped;
-    QString summary;   ///< one sentence: what was found
-    QString hint;      ///< what to do; empty if nothing
-    QJsonObject facts; ///< what the target said about itself
-    std::chrono::milliseconds took{};
+    /// One sentence that describes the result.
+    QString summary;
+    /// Advice for the user. Empty if no action is needed.
+    QString hint;
+    /// Machine-readable details about the target, such as its version.
+    QJsonObject facts;
+    std::chrono::milliseconds duration{};
 };
 
-/// One answer of a check.
+/// The outcome of a check, before it is reported. The members have the same meaning as in
+/// ProbeReport.
 struct CheckResult {
     ProbeStatus status = ProbeStatus::Passed;
     QString summary;
@@ -46,83 +63,99 @@ struct CheckResult {
     QJsonObject facts = {};
 };
 
-/// What failed, and what to do about it.
+/// A translated description of a failure, and a hint on how to fix it.
 struct ProbeFault {
     QString summary;
     QString hint = {};
 };
-/// What a server told, or why it did not.
+/// The value that a request to a server produced, or the ProbeFault that explains its failure.
 template <typename T>
 using ProbeResult = tl::expected<T, ProbeFault>;
 
-/// A check that a task will make.
+/// Identifies one check that a ProbeTask performs.
 struct ProbeCheck {
-    QString id;    ///< "sign-in"
-    QString title; ///< "Sign-in"
+    /// The untranslated ID of the check, such as "sign-in".
+    QString id;
+    /// The translated title of the check, such as "Sign-in".
+    QString title;
 };
 
 class ProbeRun;
 
-/// One target to test. Tasks know nothing of each other: all of them run at the same time.
+/// The connection test of one server or host name. Tasks are independent and run in parallel.
 struct ProbeTask {
+    /// The name of the connection test, such as "hbase".
     QString probe;
+    /// The server (host:port) or host name to test.
     QString target;
+    /// The key of the plan setting that names the target.
     QString where;
-    QList<ProbeCheck> checks;            ///< in the order in which they are made
-    QMap<QString, QString> hosts;        ///< addresses that the plan knows: name to address
-    QStringList secrets;                 ///< never to appear in a text
-    std::function<void(ProbeRun &)> run; ///< blocks; keeps to the run's time budget
+    /// The checks of the task, in the order in which they are performed.
+    QList<ProbeCheck> checks;
+    /// The IP addresses that the plan assigns, keyed by host name.
+    QMap<QString, QString> hosts;
+    /// The passwords that ProbeRun::redacted() masks.
+    QStringList secrets;
+    /// Performs the checks. Blocks until they are done or the time budget of the run expires.
+    std::function<void(ProbeRun &)> run;
 };
 
-/// What probes are made from.
+/// The plan, product profile and passwords from which connection test tasks are created.
 struct ProbeInput {
     ClusterPlan plan;
-    const ProductProfile *profile = nullptr; ///< nullptr: a product nobody knows
+    /// The profile of the plan's product, or nullptr if the product is unknown.
+    const ProductProfile *profile = nullptr;
     Secrets secrets;
 };
 
-/// A kind of connection to test. A new one is <x>probe.h/.cpp and one row in probecatalog.cpp.
+/// One kind of connection test, such as that for HBase. To add one, declare its factory function in
+/// probecatalog.h and list it in probeCatalog().
 struct Probe {
-    QString name;  ///< "hbase", as `das-setup probe --only` takes it
-    QString title; ///< "HBase"
-    /// The targets of a plan; none where the plan does not use it or does not name it yet.
+    /// The name that `das-setup probe --only` accepts, such as "hbase".
+    QString name;
+    /// The translated title, such as "HBase".
+    QString title;
+    /// Returns one task per target. Returns none if the plan does not use or name the service.
     QList<ProbeTask> (*tasks)(const ProbeInput &input) = nullptr;
 };
 
-/// One run of a task: its time budget, and the place where its reports go. Lives in the thread
-/// that runs the task.
+/// One execution of a ProbeTask. It tracks the time budget and cancellation, and passes on the
+/// reports. It belongs to the thread that runs the task.
 class ProbeRun {
 public:
     using Sink = std::function<void(const ProbeReport &)>;
 
-    /// Without a sink its reports go nowhere.
+    /// Starts the time budget. If `sink` is empty, the reports are discarded.
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
              CancelCheck isCancelled = {});
 
-    /// A run for some steps of this one, with a budget of its own and no sink; cancelled with it.
-    ProbeRun part(std::chrono::milliseconds budget) const;
+    /// Returns a run with its own time budget for some steps of this run. The new run discards its
+    /// reports, is cancelled together with this run, and must not outlive it.
+    ProbeRun subRun(std::chrono::milliseconds budget) const;
 
     std::chrono::milliseconds budget() const { return m_budget; }
-    /// What is left of the budget in milliseconds; 0 once it is used up or the run was cancelled.
+    /// Returns the remaining time budget in milliseconds, or 0 if it has expired or the run was
+    /// cancelled.
     int remainingMs() const;
     bool isCancelled() const { return m_isCancelled && m_isCancelled(); }
-    /// Calls `waitFor`, which waits that many milliseconds at most, until it says that the wait is
-    /// over. False where the budget is used up first, or the run is cancelled.
+    /// Calls `waitFor` repeatedly until it returns true. Each call may block for at most `ms`
+    /// milliseconds. Returns false if the time budget expires or the run is cancelled first.
     bool waitUntil(const std::function<bool(int ms)> &waitFor) const;
     const ProbeTask &task() const { return m_task; }
 
-    /// Reports the check `id`, which took the time since the last report.
+    /// Reports the result of the check with the ID `check`. Its duration is the time since the
+    /// previous report.
     void report(const QString &check, ProbeStatus status, const QString &summary,
                 const QString &hint = {}, const QJsonObject &facts = {});
-    /// Reports every check that has none yet as skipped; `why` says what kept them from being made.
-    void skipRest(const QString &why);
-    /// Reports the check as failed, and skips the rest.
-    void giveUp(const QString &check, const ProbeFault &fault, const QString &why,
-                const QJsonObject &facts = {});
+    /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
+    void skipRest(const QString &skipReason);
+    /// Reports `check` as failed, and all remaining checks as skipped with `skipReason`.
+    void failAndSkipRemaining(const QString &check, const ProbeFault &fault,
+                              const QString &skipReason, const QJsonObject &facts = {});
 
-    /// Text from outside, fit to stand in a report: one line, of at most 200 characters, without
-    /// what looks like one of the task's passwords.
-    QString quoted(const QString &foreign) const;
+    /// Makes text from a server or library safe for a report: masks the task's passwords, removes
+    /// control characters, and shortens the text to one line of at most 200 characters.
+    QString redacted(const QString &externalText) const;
 
 private:
     ProbeTask m_task;
@@ -131,13 +164,14 @@ private:
     CancelCheck m_isCancelled;
     QElapsedTimer m_clock;
     qint64 m_lastReportMs = 0;
-    QStringList m_reported;
+    QStringList m_reportedChecks;
 };
 
-/// The names whose address the plan knows: its hosts table, and the host names of its nodes.
-QMap<QString, QString> hostsOfPlan(const ClusterPlan &plan);
+/// Returns the IP addresses that the plan assigns in its hosts table and to its nodes, keyed by
+/// host name.
+QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan);
 
-/// "2 s", "1.5 s": a time budget in words.
+/// Formats a duration in seconds for display, such as "1.5 s".
 QString secondsText(std::chrono::milliseconds time);
 
 } // namespace das

@@ -13,9 +13,9 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &only)
 {
     QList<ProbeTask> tasks;
     for (const Probe &probe : probeCatalog()) {
-        // HBase is asked through ZooKeeper.
-        const bool isNeeded = probe.name == "zookeeper"_L1 && only.contains("hbase"_L1);
-        if (only.isEmpty() || only.contains(probe.name) || isNeeded)
+        // The HBase test finds the HBase servers through ZooKeeper.
+        const bool isNeededByHBase = probe.name == "zookeeper"_L1 && only.contains("hbase"_L1);
+        if (only.isEmpty() || only.contains(probe.name) || isNeededByHBase)
             tasks.append(probe.tasks(input));
     }
     return tasks;

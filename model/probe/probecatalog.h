@@ -1,29 +1,36 @@
 #pragma once
 
+/// \file
+/// Lists all connection tests, and creates their tasks for `das-setup probe` and the wizard.
+
 #include "probe/probe.h"
 
 namespace das {
 
-/// Signs in to the database servers of the plan and looks at what the cluster needs there. Changes
-/// nothing.
+/// Returns the connection test that signs in to the plan's database servers and checks their
+/// databases, privileges and settings. The test changes nothing.
 Probe databaseProbe();
-/// A session with each member of the quorum on its own, and its role.
+/// Returns the connection test that opens a session with each ZooKeeper server and checks its role.
 Probe zooKeeperProbe();
-/// HBase as ZooKeeper knows it: active master, region servers, their names and version.
+/// Returns the connection test for the HBase master and region servers that are registered in
+/// ZooKeeper.
 Probe hbaseProbe();
-/// The NameNode that holds the index data, which only DAS 3.0.0 keeps in HDFS (facts: event store,
-/// hdfs).
+/// Returns the connection test for the HDFS NameNode. Only DAS 3.0.0 stores its index data in HDFS
+/// (facts: event store, hdfs).
 Probe hdfsProbe();
-/// Subversion: whether the committing node will be able to write to the plan's repository.
+/// Returns the connection test that checks read and commit access to the plan's Subversion
+/// repository.
 Probe svnProbe();
-/// The names and addresses of the plan, and the ports of nodes that are this machine.
+/// Returns the test that resolves the plan's host names, and checks that the ports of nodes on this
+/// computer are free.
 Probe hostsProbe();
 
-/// Every kind of connection, in the order in which reports stand.
+/// Returns all connection tests, in the order in which their reports are shown.
 const QList<Probe> &probeCatalog();
 
-/// The tasks of the probes named in `only`, or of all where it is empty. Those of ZooKeeper come
-/// along with HBase's, which say nothing of it.
+/// Returns the tasks of the connection tests named in `only`, or of all tests if `only` is empty.
+/// The HBase test always includes the ZooKeeper test, because it does not report ZooKeeper failures
+/// itself.
 QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &only = {});
 
 } // namespace das

@@ -8,15 +8,15 @@ namespace das {
 
 namespace {
 
-/// Targets that hang keep a thread busy for their whole budget; none may delay the others. A plan
-/// with more targets than this waits in line.
-constexpr int kThreads = 128;
+/// The pool is large because a hanging server blocks a thread for its whole time budget, and must
+/// not delay the other tasks. Tasks beyond this number are queued.
+constexpr int kMaxProbeThreads = 128;
 
 } // namespace
 
 ProbeRunner::ProbeRunner()
 {
-    m_pool.setMaxThreadCount(kThreads);
+    m_pool.setMaxThreadCount(kMaxProbeThreads);
 }
 
 ProbeRunner::~ProbeRunner()

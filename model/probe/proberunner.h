@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Runs connection test tasks in background threads, for the command line and the wizard.
+
 #include "probe/probe.h"
 
 #include <QFuture>
@@ -7,20 +10,20 @@
 
 namespace das {
 
-/// What a probe may take where nobody says otherwise.
+/// The default time budget of one connection test task.
 inline constexpr std::chrono::milliseconds kProbeBudget{5000};
 
-/// Runs tasks side by side, each in a thread of its own.
+/// Runs connection test tasks in parallel, each in its own thread.
 class ProbeRunner {
 public:
     ProbeRunner();
-    /// Cancels what still runs and waits for it: a task notices within a fraction of a second.
+    /// Cancels the running tasks and waits for them, which takes a fraction of a second.
     ~ProbeRunner();
     Q_DISABLE_COPY_MOVE(ProbeRunner)
 
-    /// Starts a task. The future gives a report for each of its checks as they are made; one that
-    /// was not made at the end, for want of an earlier one or of time, is reported as skipped. To
-    /// stop the task, cancel this future.
+    /// Starts a task with the given time budget. The future delivers one report per check as soon
+    /// as the check is done. Checks that were not performed are reported as skipped. Cancel the
+    /// future to stop the task.
     QFuture<ProbeReport> start(const ProbeTask &task,
                                std::chrono::milliseconds budget = kProbeBudget);
 

@@ -7,12 +7,12 @@ namespace das {
 
 namespace {
 
-/// Those of the plan's addresses whose name stands in one of `texts`.
-QMap<QString, QString> addressesIn(const QStringList &texts, const ClusterPlan &plan)
+/// Returns the plan's host addresses whose host name occurs in one of `texts`, keyed by host name.
+QMap<QString, QString> plannedAddressesUsedIn(const QStringList &texts, const ClusterPlan &plan)
 {
-    const QString all = texts.join(u' ');
-    QMap<QString, QString> addresses = hostsOfPlan(plan);
-    addresses.removeIf([&all](auto entry) { return !all.contains(entry.key()); });
+    const QString joinedTexts = texts.join(u' ');
+    QMap<QString, QString> addresses = plannedHostAddresses(plan);
+    addresses.removeIf([&joinedTexts](auto entry) { return !joinedTexts.contains(entry.key()); });
     return addresses;
 }
 
@@ -22,34 +22,36 @@ ProbeScope databaseScope(const ProbeInput &input)
     scope.plan.connections = input.plan.connections;
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
-    // The nodes' databases, and how many connections the nodes may open.
+    // The test depends on each node's local database, and on how many connections the nodes may
+    // open.
     for (const NodePlan &node : input.plan.nodes) {
-        NodePlan part;
-        part.id = node.id;
-        part.roles = node.roles;
-        part.database = node.database;
-        part.databaseUser = node.databaseUser;
-        part.databaseSchema = node.databaseSchema;
-        part.databaseUrl = node.databaseUrl;
-        scope.plan.nodes.append(part);
+        NodePlan reducedNode;
+        reducedNode.id = node.id;
+        reducedNode.roles = node.roles;
+        reducedNode.database = node.database;
+        reducedNode.databaseUser = node.databaseUser;
+        reducedNode.databaseSchema = node.databaseSchema;
+        reducedNode.databaseUrl = node.databaseUrl;
+        scope.plan.nodes.append(reducedNode);
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
-    const ClusterPlan all = withServersOfUrls(input.plan);
-    for (const DatabaseConnection &connection : all.connections)
-        scope.addresses.insert(addressesIn({connection.host}, input.plan));
+    const ClusterPlan expandedPlan = withServersOfUrls(input.plan);
+    for (const DatabaseConnection &connection : expandedPlan.connections)
+        scope.addresses.insert(plannedAddressesUsedIn({connection.host}, input.plan));
     return scope;
 }
 
-/// Hadoop answers with names, each of which is looked up in the table of hosts.
+/// Returns the scope of the ZooKeeper, HBase and HDFS tests. It includes the whole hosts table,
+/// because Hadoop may respond with any host name.
 ProbeScope hadoopScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     ProbeScope scope;
     scope.plan.eventStore = store;
     scope.plan.hosts = input.plan.hosts;
-    scope.addresses =
-        addressesIn(store.zookeeperQuorum + QStringList{store.hbaseMaster, store.hdfs}, input.plan);
+    scope.addresses = plannedAddressesUsedIn(
+        store.zookeeperQuorum + QStringList{store.hbaseMaster, store.hdfs}, input.plan);
     return scope;
 }
 
@@ -63,11 +65,12 @@ ProbeScope svnScope(const ProbeInput &input)
     scope.plan.deploymentSync.appendTenantId = sync.appendTenantId;
     if (input.secrets.contains(kSvnPasswordName))
         scope.secrets.insert(kSvnPasswordName, input.secrets.value(kSvnPasswordName));
-    scope.addresses = addressesIn({sync.url}, input.plan);
+    scope.addresses = plannedAddressesUsedIn({sync.url}, input.plan);
     return scope;
 }
 
-/// Every name and every port of the plan; the folders tell whether a node runs here.
+/// Returns the scope of the Hosts test: all host names and ports of the plan, and the installation
+/// folders, in which the test looks for running nodes.
 ProbeScope hostsScope(const ProbeInput &input)
 {
     ProbeScope scope;

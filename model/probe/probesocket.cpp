@@ -15,10 +15,10 @@ namespace das {
 
 namespace {
 
-/// More than this is never read ahead, whatever the other side sends.
-constexpr qint64 kReadAhead = 65'536;
+/// The size of the socket's read buffer, which limits memory use if a server sends too much.
+constexpr qint64 kReadBufferBytes = 65'536;
 
-SocketFailure failureOf(QAbstractSocket::SocketError error)
+SocketFailure toSocketFailure(QAbstractSocket::SocketError error)
 {
     switch (error) {
     case QAbstractSocket::ConnectionRefusedError:
@@ -34,9 +34,9 @@ SocketFailure failureOf(QAbstractSocket::SocketError error)
     }
 }
 
-/// Whether a wait only took its time: Qt 6.8 on a busy machine then names no error at all, nor
-/// does any where encryption got bytes of its own.
-bool isSliceOver(const QAbstractSocket &socket)
+/// Returns whether a waitFor...() call ended without a real error. Qt sets no error code if only
+/// TLS protocol data arrived, and Qt 6.8 may set none after a timeout on a busy computer.
+bool isPlainTimeout(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||
            socket.error() == QAbstractSocket::UnknownSocketError;
@@ -44,14 +44,14 @@ bool isSliceOver(const QAbstractSocket &socket)
 
 } // namespace
 
-ProbeSocket::ProbeSocket(ProbeRun &run, QString host, int port, bool mayEncrypt)
+ProbeSocket::ProbeSocket(ProbeRun &run, QString host, int port, bool supportsTls)
     : m_run(run),
       m_host(std::move(host)),
       m_port(port),
-      m_socket(mayEncrypt ? std::make_unique<QSslSocket>() : std::make_unique<QTcpSocket>())
+      m_socket(supportsTls ? std::make_unique<QSslSocket>() : std::make_unique<QTcpSocket>())
 {
     m_socket->setProxy(QNetworkProxy::NoProxy);
-    m_socket->setReadBufferSize(kReadAhead);
+    m_socket->setReadBufferSize(kReadBufferBytes);
 }
 
 ProbeSocket::~ProbeSocket() = default;
@@ -60,12 +60,12 @@ bool ProbeSocket::connectToHost()
 {
     const Result<QString> address = addressOf(m_host, m_run);
     if (!address) {
-        m_reason = address.error().message;
+        m_errorText = address.error().message;
         fail(SocketFailure::NoAddress);
         return false;
     }
     m_address = *address;
-    // waitForConnected() cannot be continued after a slice of the time.
+    // An event loop is used because waitForConnected() cannot be resumed after its timeout.
     QEventLoop loop;
     QObject::connect(m_socket.get(), &QAbstractSocket::connected, &loop, &QEventLoop::quit);
     QObject::connect(m_socket.get(), &QAbstractSocket::errorOccurred, &loop, &QEventLoop::quit);
@@ -81,8 +81,8 @@ bool ProbeSocket::connectToHost()
     if (m_socket->state() == QAbstractSocket::ConnectedState)
         return true;
     const bool isTimeUp = m_socket->state() != QAbstractSocket::UnconnectedState;
-    m_reason = m_socket->errorString();
-    fail(isTimeUp ? SocketFailure::Filtered : failureOf(m_socket->error()));
+    m_errorText = m_socket->errorString();
+    fail(isTimeUp ? SocketFailure::Filtered : toSocketFailure(m_socket->error()));
     m_socket->abort();
     return false;
 }
@@ -116,25 +116,27 @@ bool ProbeSocket::waitForBytes()
 {
     const auto hasBytes = [this] { return m_socket->bytesAvailable() > 0; };
     const auto waitFor = [&](int ms) { return m_socket->waitForReadyRead(ms) || hasBytes(); };
-    if (!waitUntil(hasBytes, waitFor, m_gotBytes ? SocketFailure::Slow : SocketFailure::Silent))
+    if (!waitUntil(hasBytes, waitFor,
+                   m_hasReceivedData ? SocketFailure::Slow : SocketFailure::Silent))
         return false;
-    m_gotBytes = true;
+    m_hasReceivedData = true;
     return true;
 }
 
 bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
-                            const std::function<bool(int ms)> &waitFor, SocketFailure whenLate)
+                            const std::function<bool(int ms)> &waitFor,
+                            SocketFailure timeoutFailure)
 {
     bool hasFailed = false;
     const bool isInTime = isDone() || m_run.waitUntil([&](int ms) {
-        hasFailed = !waitFor(ms) && !isSliceOver(*m_socket);
+        hasFailed = !waitFor(ms) && !isPlainTimeout(*m_socket);
         return hasFailed || isDone();
     });
     if (isInTime && !hasFailed)
         return true;
     if (hasFailed)
-        m_reason = m_socket->errorString();
-    fail(hasFailed ? failureOf(m_socket->error()) : whenLate);
+        m_errorText = m_socket->errorString();
+    fail(hasFailed ? toSocketFailure(m_socket->error()) : timeoutFailure);
     return false;
 }
 
@@ -143,7 +145,7 @@ QByteArray ProbeSocket::read(qsizetype size)
     QByteArray bytes;
     while (bytes.size() < size) {
         if (m_run.remainingMs() == 0) {
-            fail(m_gotBytes ? SocketFailure::Slow : SocketFailure::Silent);
+            fail(m_hasReceivedData ? SocketFailure::Slow : SocketFailure::Silent);
             break;
         }
         if (!waitForBytes())
@@ -184,16 +186,16 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
 {
     const QString target = hostPort(m_host, m_port);
     const QString budget = secondsText(m_run.budget());
-    const QString checkWay =
+    const QString networkHint =
         Text::tr("Check the address %1, the firewall, and whether the host is running")
             .arg(m_address);
-    const QString checkLoad =
+    const QString loadHint =
         Text::tr("Check the port and the load of the server, or allow more time for the test");
     switch (m_failure) {
     case SocketFailure::None:
         return {};
     case SocketFailure::NoAddress:
-        return {m_reason,
+        return {m_errorText,
                 Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
     case SocketFailure::Refused:
         return {
@@ -201,15 +203,15 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
             Text::tr(
                 "Check the port, and whether the server is running and listens on that address")};
     case SocketFailure::Filtered:
-        return {Text::tr("%1 did not respond within %2").arg(target, budget), checkWay};
+        return {Text::tr("%1 did not respond within %2").arg(target, budget), networkHint};
     case SocketFailure::Unreachable:
-        return {Text::tr("%1 cannot be reached: %2").arg(target, m_reason), checkWay};
+        return {Text::tr("%1 cannot be reached: %2").arg(target, m_errorText), networkHint};
     case SocketFailure::Silent:
         return {Text::tr("%1 accepts the connection, but does not respond within %2")
                     .arg(target, budget),
-                checkLoad};
+                loadHint};
     case SocketFailure::Slow:
-        return {Text::tr("%1 is too slow: not finished within %2").arg(target, budget), checkLoad};
+        return {Text::tr("%1 is too slow: not finished within %2").arg(target, budget), loadHint};
     case SocketFailure::Closed:
         return {
             Text::tr("%1 closes the connection before the %2 handshake").arg(target, protocol),
@@ -220,26 +222,26 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
     case SocketFailure::Other:
         break;
     }
-    return {Text::tr("%1: %2").arg(target, m_reason), Text::tr("Check host and port")};
+    return {Text::tr("%1: %2").arg(target, m_errorText), Text::tr("Check host and port")};
 }
 
 QString protocolOf(const QByteArray &bytes, const ProbeRun &run)
 {
-    static const QMap<QByteArray, QString> byBeginning{{"HTTP/", u"HTTP"_s},
-                                                       {"SSH-", u"SSH"_s},
-                                                       {"\x15\x03", u"TLS"_s},
-                                                       {"\x16\x03", u"TLS"_s},
-                                                       {"( success (", u"Subversion"_s}};
-    for (auto it = byBeginning.cbegin(); it != byBeginning.cend(); ++it) {
+    static const QMap<QByteArray, QString> protocolByPrefix{{"HTTP/", u"HTTP"_s},
+                                                            {"SSH-", u"SSH"_s},
+                                                            {"\x15\x03", u"TLS"_s},
+                                                            {"\x16\x03", u"TLS"_s},
+                                                            {"( success (", u"Subversion"_s}};
+    for (auto it = protocolByPrefix.cbegin(); it != protocolByPrefix.cend(); ++it) {
         if (bytes.startsWith(it.key()))
             return Text::tr("it responds with %1").arg(*it);
     }
-    const QString said =
-        run.quoted(QString::fromUtf8(bytes.first(std::min<qsizetype>(60, bytes.size()))));
-    const bool isReadable = std::ranges::all_of(
-        said, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
-    return isReadable && !said.isEmpty() ? Text::tr("response: “%1”").arg(said)
-                                         : Text::tr("it uses another protocol");
+    const QString responseText =
+        run.redacted(QString::fromUtf8(bytes.first(std::min<qsizetype>(60, bytes.size()))));
+    const bool isPrintable = std::ranges::all_of(
+        responseText, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
+    return isPrintable && !responseText.isEmpty() ? Text::tr("response: “%1”").arg(responseText)
+                                                  : Text::tr("it uses another protocol");
 }
 
 } // namespace das

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Provides the TCP socket with which the connection tests contact servers, and the error messages
+/// for network failures that all of them share.
+
 #include "probe/probe.h"
 #include "support/result.h"
 
@@ -9,70 +13,75 @@ class QTcpSocket;
 
 namespace das {
 
-/// Why a connection came to nothing. Probes of every protocol say it in the same words.
+/// The reason why a ProbeSocket operation failed, independent of the protocol.
 enum class SocketFailure : quint8 {
     None,
-    NoAddress,   ///< the name does not resolve
-    Refused,     ///< nothing listens on the port
-    Filtered,    ///< no answer at all: a firewall drops the packets, or the host is down
-    Unreachable, ///< no route
-    Silent,      ///< the connection stands, and not one byte came
-    Slow,        ///< bytes come, too slowly for the budget
-    Closed,      ///< the other side closed the connection
+    NoAddress,   ///< The host name does not resolve to an IPv4 address.
+    Refused,     ///< Nothing listens on the port.
+    Filtered,    ///< Connecting timed out: a firewall drops the packets, or the host is down.
+    Unreachable, ///< There is no route to the host.
+    Silent,      ///< The server accepted the connection but sent no data in time.
+    Slow,        ///< The data transfer did not finish within the time budget.
+    Closed,      ///< The server closed the connection.
     Cancelled,
     Other,
 };
 
-/// A blocking TCP connection that keeps to the budget of its run.
+/// A blocking TCP client whose calls end when the time budget of the ProbeRun expires. After a
+/// failed call, failure() and fault() give the cause.
 class ProbeSocket {
 public:
-    /// `mayEncrypt`: startTls() will be asked for.
-    ProbeSocket(ProbeRun &run, QString host, int port, bool mayEncrypt = false);
+    /// `supportsTls` must be true if startTls() will be called.
+    ProbeSocket(ProbeRun &run, QString host, int port, bool supportsTls = false);
     ~ProbeSocket();
     Q_DISABLE_COPY_MOVE(ProbeSocket)
 
-    /// Connects; afterwards failure() says what went wrong, if anything did.
+    /// Resolves the host and connects to it. Returns false on failure.
     bool connectToHost();
-    /// Goes on encrypted, whatever certificate the other side has.
+    /// Performs a TLS handshake without verifying the server's certificate. Returns false on
+    /// failure.
     bool startTls();
-    /// "TLSv1.3"; empty where it is not encrypted.
+    /// Returns the TLS version, such as "TLSv1.3", or an empty string if TLS is not used.
     QString tlsVersion() const;
+    /// Sends `bytes` and waits until they are written. Returns false on failure.
     bool write(const QByteArray &bytes);
-    /// Exactly `size` bytes; shorter only if failure() says why.
+    /// Reads exactly `size` bytes. Returns fewer only on failure.
     QByteArray read(qsizetype size);
-    /// What comes up to and with `end`, at most `limit` bytes; shorter only if failure() says why.
+    /// Reads up to and including `end`, but at most `limit` bytes. Stops earlier on failure.
     QByteArray readUntil(const QByteArray &end, qsizetype limit);
 
-    /// What is there, at least one byte and at most `limit`; empty only if failure() says why.
+    /// Waits for data and reads at most `limit` bytes. Returns an empty array only on failure.
     QByteArray readSome(qsizetype limit);
-    /// Whether readSome() would return at once.
+    /// Returns whether data can be read without blocking.
     bool hasBytes();
 
     SocketFailure failure() const { return m_failure; }
-    /// That failure in words. `protocol`: what was expected there ("ZooKeeper").
+    /// Returns the user-facing description of failure(). `protocol` names the expected protocol,
+    /// such as "ZooKeeper".
     ProbeFault fault(const QString &protocol) const;
-    /// The address that the host's name stood for.
+    /// Returns the IP address that the host name resolved to in connectToHost().
     QString address() const { return m_address; }
 
 private:
     bool waitForBytes();
-    /// `waitFor` is one of the socket's own; an error of that ends the wait.
+    /// Calls `waitFor`, a waiting function of the socket, until `isDone` returns true. Returns
+    /// false and records the failure on a socket error or a timeout.
     bool waitUntil(const std::function<bool()> &isDone, const std::function<bool(int ms)> &waitFor,
-                   SocketFailure whenLate);
+                   SocketFailure timeoutFailure);
     void fail(SocketFailure failure);
 
     ProbeRun &m_run;
     QString m_host;
     int m_port = 0;
     QString m_address;
-    QString m_reason;
-    bool m_gotBytes = false;
+    QString m_errorText;
+    bool m_hasReceivedData = false;
     SocketFailure m_failure = SocketFailure::None;
     std::unique_ptr<QTcpSocket> m_socket;
 };
 
-/// "It said: HTTP/1.1 400 Bad Request", for bytes that are no answer in the expected protocol;
-/// names HTTP, TLS, SSH and databases where the bytes are theirs.
+/// Describes an unexpected response for an error message. Names the protocol if it is HTTP, TLS,
+/// SSH or Subversion, and otherwise quotes the start of `bytes` if it is printable.
 QString protocolOf(const QByteArray &bytes, const ProbeRun &run);
 
 } // namespace das

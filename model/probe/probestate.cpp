@@ -8,7 +8,7 @@ namespace das {
 
 namespace {
 
-Mark markOf(ProbeStatus status)
+Mark toDiagramMark(ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Skipped:
@@ -23,7 +23,7 @@ Mark markOf(ProbeStatus status)
     return Mark::Error;
 }
 
-/// "das300-hdfs-master" of "das300-hdfs-master:2181".
+/// Returns the host of a target of the form "host:port", without the brackets of an IPv6 address.
 QString hostOf(const QString &target)
 {
     QString host = target.section(u':', 0, -2);
@@ -54,35 +54,35 @@ QList<TestedTarget> groupByTarget(const QList<ProbeReport> &reports)
     return targets;
 }
 
-/// Nothing of what was asked came back: it is not that the service is wrong, it is not there.
+/// Returns whether a target is unreachable: a check failed, and none passed or warned.
 bool isUnreachable(const QList<ProbeReport> &reports)
 {
-    const auto answers = [](const ProbeReport &report) {
+    const auto isResponse = [](const ProbeReport &report) {
         return report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned;
     };
-    return worstStatus(reports) == ProbeStatus::Failed && std::ranges::none_of(reports, answers);
+    return worstStatus(reports) == ProbeStatus::Failed && std::ranges::none_of(reports, isResponse);
 }
 
-/// "5.7.44" of "5.7.44-log": the title of a box has room for the number only. MariaDB puts "5.5.5-"
-/// before its own.
+/// Returns the numeric server version in the reports, such as "5.7.44" for "5.7.44-log". Skips
+/// MariaDB's prefix "5.5.5-". Returns an empty string if no report has a version.
 QString versionIn(const QList<ProbeReport> &reports)
 {
-    static const QRegularExpression number(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
+    static const QRegularExpression versionPattern(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
     for (const ProbeReport &report : reports) {
         for (const QString &fact : {u"version"_s, u"serverVersion"_s}) {
             const QString version = report.facts.value(fact).toString();
-            if (const auto match = number.match(version); match.hasMatch())
+            if (const auto match = versionPattern.match(version); match.hasMatch())
                 return match.captured(1);
         }
     }
     return {};
 }
 
-/// Only what is worse takes the place of what is known already. That the name of a node or of a
-/// service resolves is no proof of a connection.
+/// Applies a report to a diagram element if it is worse than the element's current mark. A passed
+/// Hosts test is ignored, because a resolvable name does not prove a connection.
 void fold(ElementState &element, const ProbeReport &worst)
 {
-    const Mark mark = markOf(worst.status);
+    const Mark mark = toDiagramMark(worst.status);
     if (worst.probe == "hosts"_L1 && mark <= Mark::Passed)
         return;
     if (mark > element.mark && mark >= Mark::Warning)
@@ -112,7 +112,8 @@ void foldQuorum(TopologyState &state, const QList<TestedTarget> &members)
     hbase.reachable = hbase.reachable && !isGone;
 }
 
-/// `nodeIds`: nodeBoxIds() of the plan.
+/// Returns the ID of the diagram element that `report` concerns. `nodeIds` must be
+/// nodeBoxIds(plan).
 QString elementOf(const ProbeReport &report, const ClusterPlan &plan, const QStringList &nodeIds)
 {
     if (report.probe == "zookeeper"_L1)
@@ -137,7 +138,7 @@ ProbeStatus worstStatus(const QList<ProbeReport> &reports)
 const ProbeReport *worstReport(const QList<ProbeReport> &reports)
 {
     const auto worst = std::ranges::max_element(
-        reports, {}, [](const ProbeReport &report) { return markOf(report.status); });
+        reports, {}, [](const ProbeReport &report) { return toDiagramMark(report.status); });
     return worst == reports.end() ? nullptr : &*worst;
 }
 

@@ -1,24 +1,27 @@
 #pragma once
 
+/// \file
+/// Summarises connection test reports, and applies them to the state that the wizard's topology
+/// diagram shows.
+
 #include "probe/probe.h"
 #include "topology/topologystate.h"
 
 namespace das {
 
-/// Failed before Warned before Passed before Skipped: the worst of the reports; Skipped if there
-/// are none.
+/// Returns the worst status of `reports`, in the order Failed, Warned, Passed, Skipped. Returns
+/// Skipped for an empty list.
 ProbeStatus worstStatus(const QList<ProbeReport> &reports);
 
-/// The first of the reports that are as bad as the worst one; nullptr if there are none.
+/// Returns the first report with the worst status, or nullptr for an empty list.
 const ProbeReport *worstReport(const QList<ProbeReport> &reports);
 
-/// The id of the box or the member of the quorum at which what a probe found shows; empty if it
-/// concerns none.
+/// Returns the ID of the diagram element (a box or a ZooKeeper server) that `report` concerns, or
+/// an empty string if there is none.
 QString elementOf(const ProbeReport &report, const ClusterPlan &plan);
 
-/// The state of the cluster together with what the probes found: proved connections, failed ones,
-/// those that cannot be reached, and the versions that services told. Issues of the rules stay
-/// where they are as bad.
+/// Returns `state` updated with the results of the connection tests: passed and failed connections,
+/// unreachable services, and server versions. An existing issue is only replaced by a worse one.
 TopologyState withReports(TopologyState state, const ClusterPlan &plan,
                           const QList<ProbeReport> &reports);
 

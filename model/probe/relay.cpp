@@ -11,22 +11,22 @@ namespace das {
 
 namespace {
 
-/// No more than this waits for a side that does not take it.
-constexpr qint64 kMaxWaiting = 64 * 1024;
+/// The maximum amount of data that is buffered for a slow receiver.
+constexpr qint64 kMaxBufferedBytes = 64 * 1024;
 
 } // namespace
 
-Relay::Relay(Lead lead)
+Relay::Relay(ConnectionHandler handler)
 {
     QSemaphore listening;
-    m_thread.reset(QThread::create([this, &listening, lead = std::move(lead)] {
+    m_thread.reset(QThread::create([this, &listening, handler = std::move(handler)] {
         QTcpServer server;
         server.setProxy(QNetworkProxy::NoProxy);
         server.listen(QHostAddress::LocalHost);
-        QObject::connect(&server, &QTcpServer::newConnection, &server, [&lead, &server] {
+        QObject::connect(&server, &QTcpServer::newConnection, &server, [&handler, &server] {
             while (QTcpSocket *client = server.nextPendingConnection()) {
-                prepareForJoin(*client);
-                lead(client);
+                prepareForForwarding(*client);
+                handler(client);
             }
         });
         m_server = &server;
@@ -44,43 +44,43 @@ Relay::~Relay()
     m_thread->wait();
 }
 
-void Relay::close(std::chrono::milliseconds after)
+void Relay::close(std::chrono::milliseconds delay)
 {
-    QMetaObject::invokeMethod(m_server, [this, after] {
-        QTimer::singleShot(after, m_server, [this] { m_thread->quit(); });
+    QMetaObject::invokeMethod(m_server, [this, delay] {
+        QTimer::singleShot(delay, m_server, [this] { m_thread->quit(); });
     });
 }
 
-void prepareForJoin(QTcpSocket &socket)
+void prepareForForwarding(QTcpSocket &socket)
 {
     socket.setProxy(QNetworkProxy::NoProxy);
-    socket.setReadBufferSize(kMaxWaiting);
+    socket.setReadBufferSize(kMaxBufferedBytes);
 }
 
-void joinSockets(QTcpSocket *from, QTcpSocket *to, qint64 most,
-                 const std::function<QByteArray(const QByteArray &bytes)> &change)
+void forwardSocketData(QTcpSocket *from, QTcpSocket *to, qint64 maxBytes,
+                       const std::function<QByteArray(const QByteArray &bytes)> &transform)
 {
-    const auto pass = [from, to, change, bytesLeft = std::make_shared<qint64>(most)] {
+    const auto forward = [from, to, transform, bytesLeft = std::make_shared<qint64>(maxBytes)] {
         if (!from->isOpen() || to->state() != QAbstractSocket::ConnectedState ||
-            to->bytesToWrite() >= kMaxWaiting)
+            to->bytesToWrite() >= kMaxBufferedBytes)
             return;
-        const QByteArray bytes = from->read(kMaxWaiting);
+        const QByteArray bytes = from->read(kMaxBufferedBytes);
         *bytesLeft -= bytes.size();
         if (*bytesLeft < 0)
             to->abort();
         else
-            to->write(change ? change(bytes) : bytes);
+            to->write(transform ? transform(bytes) : bytes);
     };
-    QObject::connect(from, &QTcpSocket::readyRead, to, pass);
-    QObject::connect(to, &QTcpSocket::bytesWritten, from, pass);
-    QObject::connect(from, &QTcpSocket::disconnected, to, [from, to, change] {
+    QObject::connect(from, &QTcpSocket::readyRead, to, forward);
+    QObject::connect(to, &QTcpSocket::bytesWritten, from, forward);
+    QObject::connect(from, &QTcpSocket::disconnected, to, [from, to, transform] {
         if (from->isOpen() && to->isOpen()) {
             const QByteArray rest = from->readAll();
-            to->write(change ? change(rest) : rest);
+            to->write(transform ? transform(rest) : rest);
         }
         to->disconnectFromHost();
     });
-    pass();
+    forward();
 }
 
 } // namespace das

@@ -12,34 +12,37 @@ class QTcpSocket;
 
 namespace das {
 
-/// A port of this machine that leads to a server, for clients of libraries: so the address is the
-/// one that the plan gives the name, and their connections can be ended.
+/// A TCP port on this computer that forwards connections to a server. Client libraries connect
+/// through it, so that the plan's address for the host is used and their connections can be
+/// interrupted.
 class Relay {
 public:
-    /// Makes the way from a client to the server, which ends with the client.
-    using Lead = std::function<void(QTcpSocket *client)>;
+    /// Connects a new client to the server. The server connection must end with the client socket.
+    using ConnectionHandler = std::function<void(QTcpSocket *client)>;
 
-    /// `lead` is called in another thread.
-    explicit Relay(Lead lead);
+    /// Starts listening. `handler` is called in the relay's own thread for each client.
+    explicit Relay(ConnectionHandler handler);
     ~Relay();
     Q_DISABLE_COPY_MOVE(Relay)
 
-    /// The port of 127.0.0.1 on which it listens.
+    /// Returns the port on 127.0.0.1 on which the relay listens.
     int port() const { return m_port; }
-    /// Ends all connections; any thread may call it, once.
-    void close(std::chrono::milliseconds after);
+    /// Closes all connections after `delay`. May be called from any thread, but only once.
+    void close(std::chrono::milliseconds delay);
 
 private:
-    QTcpServer *m_server = nullptr; ///< lives in the thread
+    /// The listening socket, which lives in m_thread.
+    QTcpServer *m_server = nullptr;
     int m_port = 0;
     std::unique_ptr<QThread> m_thread;
 };
 
-/// Sets a socket up for joinSockets().
-void prepareForJoin(QTcpSocket &socket);
-/// Passes on what `from` says until it ends, as fast as `to` takes it, and no more than `most`
-/// bytes; `change` may give others in their place.
-void joinSockets(QTcpSocket *from, QTcpSocket *to, qint64 most,
-                 const std::function<QByteArray(const QByteArray &bytes)> &change = {});
+/// Disables the proxy and limits the read buffer of a socket that will be passed to
+/// forwardSocketData().
+void prepareForForwarding(QTcpSocket &socket);
+/// Forwards the data of `from` to `to`, as fast as `to` accepts it, until `from` disconnects.
+/// Aborts `to` after more than `maxBytes`. If `transform` is set, its result is forwarded instead.
+void forwardSocketData(QTcpSocket *from, QTcpSocket *to, qint64 maxBytes,
+                       const std::function<QByteArray(const QByteArray &bytes)> &transform = {});
 
 } // namespace das

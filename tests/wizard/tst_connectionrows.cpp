@@ -40,7 +40,7 @@ ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeS
         report.target = task.target;
         report.status = statuses[i];
         report.summary = u"found %1"_s.arg(i);
-        report.took = std::chrono::milliseconds(20);
+        report.duration = std::chrono::milliseconds(20);
         test.reports.append(report);
     }
     return test;

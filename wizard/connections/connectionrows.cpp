@@ -71,7 +71,8 @@ ConnectionRow rowOf(const ProbeReport &report, bool isPale)
 {
     ConnectionRow row{
         .title = report.title, .text = report.summary, .hint = report.hint, .isPale = isPale};
-    row.duration = report.status == ProbeStatus::Skipped ? QString() : durationText(report.took);
+    row.duration =
+        report.status == ProbeStatus::Skipped ? QString() : durationText(report.duration);
     setStatus(row, report.status);
     setFix(row, report);
     return row;
@@ -81,7 +82,7 @@ std::chrono::milliseconds timeOf(const ConnectionTest &test)
 {
     std::chrono::milliseconds time{};
     for (const ProbeReport &report : test.reports)
-        time += report.took;
+        time += report.duration;
     return time;
 }
 

@@ -72,7 +72,7 @@ void reportResult(ProbeRun &run, const QString &check, const CheckResult &result
     QJsonObject facts = result.facts;
     for (QJsonValueRef value : facts) {
         if (value.isString())
-            value = run.quoted(value.toString());
+            value = run.redacted(value.toString());
     }
     run.report(check, result.status, result.summary, result.hint, facts);
 }

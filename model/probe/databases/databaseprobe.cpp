@@ -46,7 +46,7 @@ QList<ProbeTask> databaseTasks(const ProbeInput &input)
             return !client.checks.isEmpty() && !client.checks.contains(check.id);
         });
         tasks.append({kDatabaseProbe, databaseTarget(server), connectionKey(server, "host"_L1),
-                      checks, hostsOfPlan(input.plan), allPasswords(serverInput),
+                      checks, plannedHostAddresses(input.plan), allPasswords(serverInput),
                       [serverInput, client](ProbeRun &run) { client.test(run, serverInput); }});
     }
     return tasks;
@@ -73,7 +73,8 @@ std::optional<QString> checkServerReachable(ProbeRun &run, const DatabaseConnect
                    Text::tr("%1 accepts connections").arg(databaseTarget(server)));
         return socket.address();
     }
-    run.giveUp(kServerCheck, socket.fault(server.type->title), Text::tr("Requires the server"));
+    run.failAndSkipRemaining(kServerCheck, socket.fault(server.type->title),
+                             Text::tr("Requires the server"));
     return std::nullopt;
 }
 

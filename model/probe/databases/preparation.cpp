@@ -13,7 +13,7 @@ ProbeRun runWithoutReports(const ProbeInput &input, std::chrono::milliseconds bu
                            const CancelCheck &isCancelled)
 {
     ProbeTask task;
-    task.hosts = hostsOfPlan(input.plan);
+    task.hosts = plannedHostAddresses(input.plan);
     task.secrets = allPasswords(input);
     return {task, budget, {}, isCancelled};
 }

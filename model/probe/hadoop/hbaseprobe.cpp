@@ -53,7 +53,7 @@ ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
     if (exception == "AccessDeniedException"_L1)
         return {Text::tr("%1 requires Kerberos").arg(name),
                 Text::tr("DAS does not support Kerberos for HBase")};
-    return {Text::tr("%1 is not ready yet: %2").arg(name, run.quoted(*exception)),
+    return {Text::tr("%1 is not ready yet: %2").arg(name, run.redacted(*exception)),
             Text::tr("Check its log. HBase waits while HDFS is in safe mode")};
 }
 
@@ -67,7 +67,7 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
     QStringList versions = registry.versions;
     std::ranges::sort(versions, {},
                       [](const QString &text) { return QVersionNumber::fromString(text); });
-    const QString oldest = run.quoted(versions.first());
+    const QString oldest = run.redacted(versions.first());
     const bool isOld = QVersionNumber::fromString(oldest) < QVersionNumber(1, 1, 2);
     run.report(u"version"_s, isOld ? ProbeStatus::Warned : ProbeStatus::Passed,
                Text::tr("HBase %1").arg(oldest),
@@ -84,9 +84,9 @@ bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
     QList<QStringList> resolvedAddresses(names.size());
     // The lookups get only half of the remaining time, so that the later checks can still run.
     const std::chrono::milliseconds lookupBudget(run.remainingMs() / 2);
-    sideBySide(names.size(), [&](qsizetype i) {
+    runInParallel(names.size(), [&](qsizetype i) {
         resolvedAddresses[i] =
-            resolveName(names.at(i), run.part(lookupBudget)).value_or(QStringList());
+            resolveName(names.at(i), run.subRun(lookupBudget)).value_or(QStringList());
     });
     QStringList unresolvedNames;
     QStringList mismatches;
@@ -104,11 +104,12 @@ bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
     }
     const QJsonObject facts{{u"names"_s, names.join(", "_L1)}};
     if (!unresolvedNames.isEmpty()) {
-        run.giveUp(u"names"_s,
-                   {Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                        .arg(firstThreeItemsText(unresolvedNames)),
-                    Text::tr("Add their addresses to the hosts table of the plan")},
-                   Text::tr("The names do not resolve"), facts);
+        run.failAndSkipRemaining(
+            u"names"_s,
+            {Text::tr("HBase uses host names that this computer cannot resolve: %1")
+                 .arg(firstThreeItemsText(unresolvedNames)),
+             Text::tr("Add their addresses to the hosts table of the plan")},
+            Text::tr("The names do not resolve"), facts);
         return false;
     }
     if (!mismatches.isEmpty())
@@ -156,7 +157,7 @@ void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &pl
     const QString name = hostPort(master.host, master.port);
     // The master gets only half of the remaining time, so that the region servers can still be
     // tested.
-    ProbeRun masterRun = run.part(std::chrono::milliseconds(run.remainingMs() / 2));
+    ProbeRun masterRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 2));
     if (const ProbeFault fault = pingHBaseServer(masterRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
@@ -187,7 +188,7 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
                           safeModeHint);
     QList<ProbeFault> faults(servers.size());
     std::atomic<bool> isTimeUp = false;
-    sideBySide(servers.size(), [&](qsizetype i) {
+    runInParallel(servers.size(), [&](qsizetype i) {
         if (run.remainingMs() == 0)
             isTimeUp = true; // Other region servers have used up the time budget.
         else
@@ -220,10 +221,11 @@ void testHBase(ProbeRun &run, const EventStorePlan &store)
         return run.skipRest(Text::tr("ZooKeeper does not know the HBase servers"));
     }
     if (registry->master && registry->master->isLegacyFormat)
-        return run.giveUp(u"znodes"_s,
-                          {Text::tr("HBase is older than 0.96, which DAS does not support"),
-                           Text::tr("DAS needs HBase 1.1.2 or later")},
-                          Text::tr("HBase is too old"));
+        return run.failAndSkipRemaining(
+            u"znodes"_s,
+            {Text::tr("HBase is older than 0.96, which DAS does not support"),
+             Text::tr("DAS needs HBase 1.1.2 or later")},
+            Text::tr("HBase is too old"));
     run.report(u"znodes"_s, ProbeStatus::Passed,
                Text::tr("HBase is registered in ZooKeeper at %1").arg(kHBaseParentZnode), {},
                {{u"znodeParent"_s, QString(kHBaseParentZnode)}});
@@ -250,7 +252,7 @@ QList<ProbeTask> hbaseTasks(const ProbeInput &input)
           {u"names"_s, Text::tr("Names")},
           {u"master"_s, Text::tr("Master")},
           {u"region-servers"_s, Text::tr("Region servers")}},
-         hostsOfPlan(input.plan),
+         plannedHostAddresses(input.plan),
          {},
          [store](ProbeRun &run) { testHBase(run, store); }}};
 }

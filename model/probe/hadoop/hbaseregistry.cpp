@@ -24,7 +24,7 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     std::atomic<bool> isFound = false;
     QMutex mutex;
     ProbeResult<QString> address;
-    sideBySide(quorum.size(), [&](qsizetype i) {
+    runInParallel(quorum.size(), [&](qsizetype i) {
         ProbeRun memberRun(run.task(), run.budget(), {},
                            [&] { return isFound || run.isCancelled(); });
         const ProbeResult<QString> handshake = readZooKeeperGreeting(memberRun, quorum.at(i), port);
@@ -56,7 +56,7 @@ CheckResult missingParentZnodeResult(ZooKeeperSession &session, const ProbeRun &
     if (const auto rootChildren = session.children(u"/"_s); rootChildren && *rootChildren) {
         for (const QString &name : **rootChildren) {
             if (name.contains(u"hbase"_s, Qt::CaseInsensitive))
-                similarZnodes.append(run.quoted(u'/' + name));
+                similarZnodes.append(run.redacted(u'/' + name));
         }
     }
     const QString summary = Text::tr("%1 is missing in ZooKeeper: HBase has never started with it")

@@ -70,7 +70,7 @@ bool isWebServer(ProbeRun &run, const HdfsTarget &target)
 /// Returns the first line of a reply's error message, without the stack trace.
 QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
 {
-    return run.quoted(reply.message.section(u'\n', 0, 0));
+    return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
 /// Returns a more specific error than `fault` if the target may be an HA nameservice or is a web
@@ -121,7 +121,7 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
         facts.insert(u"ipcVersion"_s, firstReply.serverVersion);
     const auto version = parseReplyBody<wire::VersionReply>(nameNode.call(kVersionMethod));
     const QString versionText =
-        version ? run.quoted(QString::fromStdString(version->info().software_version()))
+        version ? run.redacted(QString::fromStdString(version->info().software_version()))
                 : QString();
     if (versionText.isEmpty())
         return run.report(u"server"_s, ProbeStatus::Passed,
@@ -151,10 +151,11 @@ bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &st
                    {{u"state"_s, state}});
         return true;
     }
-    run.giveUp(u"state"_s,
-               {Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
-                Text::tr("Enter the active NameNode in the plan")},
-               Text::tr("Only the active NameNode provides this"), {{u"state"_s, state}});
+    run.failAndSkipRemaining(
+        u"state"_s,
+        {Text::tr("The NameNode is in state %1 and does not serve files").arg(state),
+         Text::tr("Enter the active NameNode in the plan")},
+        Text::tr("Only the active NameNode provides this"), {{u"state"_s, state}});
     return false;
 }
 
@@ -233,7 +234,7 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
     if (!reply || !reply->has_file())
         return run.report(u"writing"_s, ProbeStatus::Skipped,
                           Text::tr("The NameNode does not show the permissions"));
-    const QString owner = run.quoted(QString::fromStdString(reply->file().owner()));
+    const QString owner = run.redacted(QString::fromStdString(reply->file().owner()));
     const quint32 mode = reply->file().permission().mode();
     const QJsonObject facts{{u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(mode)}};
     const QString user = NameNode::user();
@@ -256,7 +257,7 @@ QStringList fetchDataNodes(ProbeRun &run, const HdfsTarget &target)
 {
     constexpr qsizetype kMaxPageLength = qsizetype(4) * 1024 * 1024;
     for (const int port : kNameNodeWebPorts) {
-        ProbeRun limitedRun = run.part(std::chrono::milliseconds(run.remainingMs() / 3));
+        ProbeRun limitedRun = run.subRun(std::chrono::milliseconds(run.remainingMs() / 3));
         ProbeSocket socket(limitedRun, target.host, port);
         if (!socket.connectToHost() ||
             !socket.write(
@@ -280,7 +281,7 @@ void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
         return run.report(u"data-nodes"_s, ProbeStatus::Skipped,
                           Text::tr("Not tested: the NameNode's web pages do not list them"));
     QStringList problems(nodes.size());
-    sideBySide(nodes.size(), [&](qsizetype i) {
+    runInParallel(nodes.size(), [&](qsizetype i) {
         const qsizetype colon = nodes.at(i).lastIndexOf(u':');
         ProbeSocket socket(run, nodes.at(i).left(colon), nodes.at(i).sliced(colon + 1).toInt());
         if (!socket.connectToHost())
@@ -300,14 +301,15 @@ void checkDataNodes(ProbeRun &run, const HdfsTarget &target)
 void testNameNode(ProbeRun &run, const HdfsTarget &target)
 {
     // A fifth of the time budget is reserved for testing whether a silent port is a web server.
-    ProbeRun limitedRun = run.part(run.budget() * 4 / 5);
+    ProbeRun limitedRun = run.subRun(run.budget() * 4 / 5);
     NameNode nameNode(limitedRun, target.host, target.port);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFsStatsMethod);
     const ProbeFault fault =
         stats ? findFatalReplyFault(*stats, run, hostPort(target.host, target.port))
               : refineConnectionFault(stats.error(), run, nameNode, target);
     if (!stats || !fault.summary.isEmpty())
-        return run.giveUp(u"server"_s, fault, Text::tr("The NameNode does not respond"));
+        return run.failAndSkipRemaining(u"server"_s, fault,
+                                        Text::tr("The NameNode does not respond"));
     reportNameNodeVersion(run, nameNode, *stats);
     if (!checkNameNodeState(run, nameNode, *stats))
         return;
@@ -338,7 +340,7 @@ QList<ProbeTask> hdfsTasks(const ProbeInput &input)
               {u"capacity"_s, Text::tr("Capacity")},
               {u"writing"_s, Text::tr("Writing")},
               {u"data-nodes"_s, Text::tr("DataNodes")}},
-             hostsOfPlan(input.plan),
+             plannedHostAddresses(input.plan),
              {},
              [target](ProbeRun &run) { testNameNode(run, target); }}};
 }

@@ -35,9 +35,9 @@ bool checkSession(ProbeRun &run, const QuorumMember &member, const QString &addr
     const Result<std::optional<QStringList>> rootChildren =
         opened ? session.children(u"/"_s) : tl::unexpected(opened.error());
     if (!rootChildren) {
-        run.giveUp(u"session"_s,
-                   {rootChildren.error().message, Text::tr("Check the log of that server")},
-                   Text::tr("No session"));
+        run.failAndSkipRemaining(
+            u"session"_s, {rootChildren.error().message, Text::tr("Check the log of that server")},
+            Text::tr("No session"));
         return false;
     }
     run.report(u"session"_s, ProbeStatus::Passed,
@@ -71,7 +71,8 @@ void testMember(ProbeRun &run, const QuorumMember &member)
         ProbeFault fault = address.error();
         if (!fault.hint.isEmpty())
             fault.hint.prepend(quorumRequirementText(member) + u". "_s);
-        return run.giveUp(u"server"_s, fault, Text::tr("The server does not respond"));
+        return run.failAndSkipRemaining(u"server"_s, fault,
+                                        Text::tr("The server does not respond"));
     }
     run.report(u"server"_s, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
                {{u"address"_s, *address}});
@@ -92,7 +93,7 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     const QStringList quorum = quorumOf(store);
-    const QMap<QString, QString> hosts = hostsOfPlan(input.plan);
+    const QMap<QString, QString> hosts = plannedHostAddresses(input.plan);
     const qsizetype quorumSize = memberCount(quorum, hosts);
     QList<ProbeTask> tasks;
     for (const QString &host : quorum) {

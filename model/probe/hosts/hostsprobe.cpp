@@ -90,7 +90,7 @@ CheckResult unresolvedNameResult(const PlanName &name, const ResolvedName &resol
 /// Returns each host name of the plan once. Omits IP addresses.
 QList<PlanName> namesOfPlan(const ClusterPlan &plan)
 {
-    const QMap<QString, QString> plannedAddresses = hostsOfPlan(plan);
+    const QMap<QString, QString> plannedAddresses = plannedHostAddresses(plan);
     QList<PlanName> names;
     QStringList seen;
     const auto addName = [&](const QString &text, const QString &planKey) {
@@ -247,7 +247,7 @@ void testName(const PlanName &name, SharedResolver &resolver, ProbeRun &run)
     run.report(kReverseLookupCheck, reverse.status, reverse.summary, reverse.hint,
                resolved.reverseName.isEmpty()
                    ? QJsonObject()
-                   : QJsonObject{{u"name"_s, run.quoted(resolved.reverseName)}});
+                   : QJsonObject{{u"name"_s, run.redacted(resolved.reverseName)}});
     const CheckResult loopback = checkLoopback(name, resolved);
     run.report(kLoopbackCheck, loopback.status, loopback.summary, loopback.hint);
 }

@@ -63,9 +63,9 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
                 Text::tr("Choose a driver for the Java version of the nodes")};
     return {ProbeStatus::Failed,
             Text::tr("%1 cannot connect to %2 as %3: %4")
-                .arg(jar, source.database, source.user, run.quoted(fields.value(2))),
+                .arg(jar, source.database, source.user, run.redacted(fields.value(2))),
             Text::tr("The servers will use the same driver, URL and user: %1")
-                .arg(run.quoted(source.url))};
+                .arg(run.redacted(source.url))};
 }
 
 } // namespace
@@ -88,7 +88,7 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
     if (java.isEmpty() || !helperClass.isFile() || !jar.isFile() || sources.isEmpty())
         return std::nullopt;
     QList<QStringList> responses;
-    const Result<> programResult = askProgram(
+    const Result<> programResult = runHelperProgram(
         run,
         {java,
          {u"-Djava.net.preferIPv4Stack=true"_s, // The product's start scripts set this too.
@@ -116,7 +116,7 @@ std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeIn
     return CheckResult{
         ProbeStatus::Passed,
         Text::tr("%1 connects to every datasource: %2 %3")
-            .arg(jar.fileName(), run.quoted(metadata.value(1)), run.quoted(metadata.value(2))),
+            .arg(jar.fileName(), run.redacted(metadata.value(1)), run.redacted(metadata.value(2))),
         {},
         {{u"driverClass"_s, server.driverClass},
          {u"driverJar"_s, jar.fileName()},

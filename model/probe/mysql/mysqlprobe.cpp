@@ -14,8 +14,8 @@ void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlG
     run.report(kServerCheck, ProbeStatus::Passed,
                Text::tr("%1 responds: %2").arg(databaseTarget(mysql), greeting.version.text()), {},
                {{u"product"_s, greeting.version.isMariaDb ? u"MariaDB"_s : u"MySQL"_s},
-                {u"version"_s, run.quoted(greeting.versionText)},
-                {u"authPlugin"_s, run.quoted(greeting.authPlugin)},
+                {u"version"_s, run.redacted(greeting.versionText)},
+                {u"authPlugin"_s, run.redacted(greeting.authPlugin)},
                 {u"offersTls"_s, greeting.offersTls}});
 }
 
@@ -26,7 +26,7 @@ bool reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
     const QJsonObject facts{{u"offered"_s, false}, {u"used"_s, false}};
     const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
     if (tlsMode.use == TlsMode::Use::Always) {
-        run.giveUp(
+        run.failAndSkipRemaining(
             kTlsCheck,
             {Text::tr("The URL parameters require encryption, which the server does not support"),
              hint},
@@ -99,8 +99,8 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHand
                 ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
                            "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
                 : Text::tr("Remove useSSL=false from the JDBC URL")};
-    run.giveUp(kSignInCheck, fault, Text::tr("Requires the sign-in"),
-               {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
+    run.failAndSkipRemaining(kSignInCheck, fault, Text::tr("Requires the sign-in"),
+                             {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
 /// Signs in and reports the encryption check. On failure, reports the error and returns false.
@@ -113,8 +113,8 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         return false;
     const bool isOpen = session.open(mySqlCredentials(input, handshake));
     if (!isOpen && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.giveUp(kTlsCheck, sessionFault(session, input, run),
-                   Text::tr("Requires the encryption"), {{u"offered"_s, true}});
+        run.failAndSkipRemaining(kTlsCheck, sessionFault(session, input, run),
+                                 Text::tr("Requires the encryption"), {{u"offered"_s, true}});
         return false;
     }
     if (handshake.greeting.offersTls)
@@ -142,7 +142,8 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
 {
     const auto handshake = readMySqlGreeting(run, input.plan.connection());
     if (!handshake)
-        return run.giveUp(kServerCheck, handshake.error(), Text::tr("Requires the server"));
+        return run.failAndSkipRemaining(kServerCheck, handshake.error(),
+                                        Text::tr("Requires the server"));
     reportGreeting(run, input.plan.connection(), handshake->greeting);
     MySqlSession session(run);
     if (!signIn(run, input, *handshake, session))
@@ -150,9 +151,9 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     const std::optional<MySqlServer> server =
         readMySqlServer(session, input, run, handshake->greeting);
     if (!server)
-        return run.giveUp(kSignInCheck, sessionFault(session, input, run),
-                          Text::tr("Requires the sign-in"),
-                          {{u"errorCode"_s, int(session.errorCode())}});
+        return run.failAndSkipRemaining(kSignInCheck, sessionFault(session, input, run),
+                                        Text::tr("Requires the sign-in"),
+                                        {{u"errorCode"_s, int(session.errorCode())}});
     run.report(kSignInCheck, ProbeStatus::Passed, Text::tr("Signed in as %1").arg(server->account),
                {}, {{u"account"_s, server->account}});
     reportServerChecks(run, input, *server);

@@ -34,7 +34,7 @@ bool readIdentity(MySqlSession &session, const ProbeRun &run, MySqlServer &serve
         session.query(u"SELECT CURRENT_USER(), @@max_user_connections, UNIX_TIMESTAMP()"_s);
     if (!rows || rows->isEmpty() || rows->first().size() < 3)
         return false;
-    server.account = run.quoted(rows->first().at(0));
+    server.account = run.redacted(rows->first().at(0));
     server.maxUserConnections = rows->first().at(1).toInt();
     server.clockAheadSeconds =
         rows->first().at(2).toLongLong() - QDateTime::currentSecsSinceEpoch();
@@ -49,7 +49,7 @@ void readAuthPlugin(MySqlSession &session, const ProbeRun &run, MySqlServer &ser
     const auto rows = session.query(u"SHOW CREATE USER CURRENT_USER()"_s);
     const QString statement = rows ? firstColumn(*rows).value(0) : QString();
     if (const auto match = pluginPattern.match(statement); match.hasMatch())
-        server.authPlugin = run.quoted(match.captured(1));
+        server.authPlugin = run.redacted(match.captured(1));
 }
 
 bool readVariables(MySqlSession &session, MySqlServer &server)
@@ -84,7 +84,7 @@ bool readSchemas(MySqlSession &session, const ProbeRun &run, MySqlServer &server
         return false;
     for (const QStringList &row : *rows) {
         if (row.size() >= 3)
-            server.schemas.insert(row.at(0), {run.quoted(row.at(1)), run.quoted(row.at(2))});
+            server.schemas.insert(row.at(0), {run.redacted(row.at(1)), run.redacted(row.at(2))});
     }
     return true;
 }

@@ -178,7 +178,7 @@ QString MySqlSession::errorText() const
 {
     if (m_isTlsWithdrawn)
         return Text::tr("the server no longer offers it");
-    return m_run.quoted(QString::fromUtf8(mysql_error(m_mysql)));
+    return m_run.redacted(QString::fromUtf8(mysql_error(m_mysql)));
 }
 
 QString MySqlSession::tlsVersion() const

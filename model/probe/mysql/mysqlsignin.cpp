@@ -131,7 +131,8 @@ ProbeResult<MySqlHandshake> readMySqlGreeting(ProbeRun &run, const DatabaseConne
     if (!greeting)
         return wrongProtocolError(socket, mysql, header + body, run);
     if (greeting->refusalCode != 0)
-        return tl::unexpected(mySqlFault(greeting->refusalCode, run.quoted(greeting->refusalReason),
+        return tl::unexpected(mySqlFault(greeting->refusalCode,
+                                         run.redacted(greeting->refusalReason),
                                          {mysql.user, databaseTarget(mysql)}));
     return MySqlHandshake{*greeting, socket.address()};
 }

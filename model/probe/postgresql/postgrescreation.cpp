@@ -80,7 +80,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QString
         return {};
     // Each CREATE DATABASE gets a full time budget, because a busy server first flushes its data to
     // disk.
-    const ProbeRun extendedRun = run.part(run.budget() * missingNames.size());
+    const ProbeRun extendedRun = run.subRun(run.budget() * missingNames.size());
     const Result<SqlSessionResult> creationResult =
         runPostgresSession(extendedRun, server, *handshake, session);
     if (!creationResult)

@@ -22,14 +22,16 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
 {
     const PostgresHandshake &observed = handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServerCheck) {
-        run.giveUp(kServerCheck, handshake.error().fault, Text::tr("Requires the server"));
+        run.failAndSkipRemaining(kServerCheck, handshake.error().fault,
+                                 Text::tr("Requires the server"));
         return false;
     }
     run.report(kServerCheck, ProbeStatus::Passed,
                Text::tr("%1 responds: %2").arg(databaseTarget(server), server.type->title), {},
                {{u"product"_s, server.type->title}});
     if (!handshake && handshake.error().check == kTlsCheck) {
-        run.giveUp(kTlsCheck, handshake.error().fault, Text::tr("Requires the encryption"));
+        run.failAndSkipRemaining(kTlsCheck, handshake.error().fault,
+                                 Text::tr("Requires the encryption"));
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
@@ -116,7 +118,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
         signIns.failures.value(0, {Text::tr("%1 signed in").arg(abbreviatedList(users)), {}});
     run.report(kSignInCheck, signIns.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                fault.summary, fault.hint,
-               {{u"version"_s, run.quoted(server.version)},
+               {{u"version"_s, run.redacted(server.version)},
                 {u"accounts"_s, QJsonArray::fromStringList(users)}});
     return !users.isEmpty();
 }

@@ -55,7 +55,7 @@ std::optional<ProbeFault> postgresSessionFault(const ProbeRun &run,
                                                const SqlSessionResult &outcome)
 {
     if (!outcome.error.isEmpty())
-        return postgresFault(run.quoted(extractServerMessage(outcome.error)), outcome.code,
+        return postgresFault(run.redacted(extractServerMessage(outcome.error)), outcome.code,
                              {session.user, databaseTarget(server)});
     if (outcome.results.size() == session.statements.size())
         return std::nullopt;

@@ -55,7 +55,7 @@ public:
           m_client(client),
           m_handshake(std::move(handshake))
     {
-        prepareForJoin(m_server);
+        prepareForForwarding(m_server);
         m_server.setPeerVerifyMode(QSslSocket::VerifyNone);
         connect(&m_server, &QAbstractSocket::errorOccurred, client,
                 [client] { client->disconnectFromHost(); });
@@ -104,15 +104,16 @@ private:
         disconnect(m_client, &QTcpSocket::readyRead, this, &GuardedConnection::startForwarding);
         const QList<QByteArray> fields = packet.sliced(kStartupHeaderSize).split('\0');
         const QString user = QString::fromUtf8(fields.value(fields.indexOf("user") + 1));
-        joinSockets(m_client, &m_server, kMaxRelayedBytes);
-        joinSockets(&m_server, m_client, kMaxRelayedBytes,
-                    [this, guard = std::make_shared<PostgresGuard>(m_handshake.authMethods.value(
-                               user, PostgresAuthMethod::Scram))](const QByteArray &bytes) {
-                        const QByteArray forwarded = guard->filter(bytes);
-                        if (guard->hasRefused())
-                            refuseClient(m_client);
-                        return forwarded;
-                    });
+        forwardSocketData(m_client, &m_server, kMaxRelayedBytes);
+        forwardSocketData(
+            &m_server, m_client, kMaxRelayedBytes,
+            [this, guard = std::make_shared<PostgresGuard>(m_handshake.authMethods.value(
+                       user, PostgresAuthMethod::Scram))](const QByteArray &bytes) {
+                const QByteArray forwarded = guard->filter(bytes);
+                if (guard->hasRefused())
+                    refuseClient(m_client);
+                return forwarded;
+            });
     }
 
     QTcpSocket *m_client;

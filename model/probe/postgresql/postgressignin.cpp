@@ -138,10 +138,10 @@ tl::expected<void, PostgresFault> negotiateTls(ProbeSocket &socket, PostgresHand
              Text::tr("Turn on ssl on the server, or set sslmode=prefer in the JDBC URL")});
     if (handshake.offersTls && !socket.startTls())
         return handshakeFailure(
-            kTlsCheck,
-            {Text::tr("Cannot establish an encrypted connection to %1: %2")
-                 .arg(databaseTarget(server), run.quoted(socket.fault(server.type->title).summary)),
-             Text::tr("Check the server's certificate and ssl_min_protocol_version")});
+            kTlsCheck, {Text::tr("Cannot establish an encrypted connection to %1: %2")
+                            .arg(databaseTarget(server),
+                                 run.redacted(socket.fault(server.type->title).summary)),
+                        Text::tr("Check the server's certificate and ssl_min_protocol_version")});
     handshake.tlsVersion = socket.tlsVersion();
     return {};
 }
@@ -245,7 +245,7 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
     if (!greeting.refusalReason.isEmpty())
         return tl::unexpected(PostgresFault{
             kSignInCheck,
-            postgresFault(run.quoted(greeting.refusalReason), greeting.sqlState, signInContext),
+            postgresFault(run.redacted(greeting.refusalReason), greeting.sqlState, signInContext),
             *handshake});
     if (greeting.authMethod == PostgresAuthMethod::ClearText && handshake->tlsVersion.isEmpty())
         return tl::unexpected(

@@ -58,7 +58,7 @@ Result<SqlReply> queryDatasources(const ProbeRun &run, const QString &address, i
 ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInContext,
                             const SqlSessionResult &outcome)
 {
-    const QString serverMessage = run.quoted(outcome.error);
+    const QString serverMessage = run.redacted(outcome.error);
     if (serverMessage.isEmpty())
         return slowServerFault(signInContext.target, run);
     if (outcome.code.contains("18456"_L1) || serverMessage.contains("Login failed"_L1))

@@ -96,14 +96,14 @@ bool SvnConnectionTest::reportServer()
 {
     const ProbeResult<SvnHandshake> handshake = readSvnGreeting(m_target, m_run);
     if (!handshake) {
-        m_run.giveUp(kSvnServerCheck, handshake.error(),
-                     Text::tr("Not tested: no Subversion server responded"));
+        m_run.failAndSkipRemaining(kSvnServerCheck, handshake.error(),
+                                   Text::tr("Not tested: no Subversion server responded"));
         return false;
     }
     m_handshake = *handshake;
     QJsonObject facts{{u"address"_s, m_handshake.address}};
     if (!m_handshake.http.server.isEmpty())
-        facts.insert(u"server"_s, m_run.quoted(m_handshake.http.server));
+        facts.insert(u"server"_s, m_run.redacted(m_handshake.http.server));
     m_run.report(kSvnServerCheck, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
                  {}, facts);
     return true;
@@ -124,8 +124,8 @@ bool SvnConnectionTest::reportCertificateAndSignIn()
     }
     if (failure == SvnFailure::WrongPassword || failure == SvnFailure::NoUser ||
         failure == SvnFailure::InsecureAuthentication) {
-        m_run.giveUp(kSvnSignInCheck, describeFailure(kSvnSignInCheck),
-                     Text::tr("Not tested: not signed in"));
+        m_run.failAndSkipRemaining(kSvnSignInCheck, describeFailure(kSvnSignInCheck),
+                                   Text::tr("Not tested: not signed in"));
         return false;
     }
     if (m_isOpen || failure == SvnFailure::Forbidden)
@@ -143,14 +143,15 @@ bool SvnConnectionTest::reportReadAccess()
         if (isForbidden)
             m_run.report(kRepositoryCheck, ProbeStatus::Skipped, Text::tr("Not visible"));
         const QString &check = isForbidden ? kReadCheck : kRepositoryCheck;
-        m_run.giveUp(check, describeFailure(check),
-                     isForbidden ? Text::tr("Not tested: cannot read")
-                                 : Text::tr("Not tested: the repository is missing"));
+        m_run.failAndSkipRemaining(check, describeFailure(check),
+                                   isForbidden ? Text::tr("Not tested: cannot read")
+                                               : Text::tr("Not tested: the repository is missing"));
         return false;
     }
     reportRepository();
     if (!m_session.listFolder(m_repository)) {
-        m_run.giveUp(kReadCheck, describeFailure(kReadCheck), Text::tr("Not tested: cannot read"));
+        m_run.failAndSkipRemaining(kReadCheck, describeFailure(kReadCheck),
+                                   Text::tr("Not tested: cannot read"));
         return false;
     }
     const QJsonObject facts{{u"missingFolders"_s, m_repository.missingFolders.join(u'/')},
@@ -167,7 +168,7 @@ bool SvnConnectionTest::reportReadAccess()
                      m_repository.missingFolders.isEmpty()
                          ? Text::tr("The user can read")
                          : Text::tr("The user can read. The node that commits creates %1")
-                               .arg(m_run.quoted(m_repository.missingFolders.join(u'/'))),
+                               .arg(m_run.redacted(m_repository.missingFolders.join(u'/'))),
                      {}, facts);
     return true;
 }
@@ -193,7 +194,7 @@ ProbeFault svnAccessFault(const QString &check, const QString &user,
 
 ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
 {
-    const QString errorText = m_run.quoted(m_session.errorText());
+    const QString errorText = m_run.redacted(m_session.errorText());
     switch (m_session.failure()) {
     case SvnFailure::TimeUp:
         return {
@@ -210,9 +211,9 @@ ProbeFault SvnConnectionTest::describeFailure(const QString &check) const
         return svnAccessFault(check, m_user,
                               m_repository.missingFolders.isEmpty()
                                   ? QString()
-                                  : m_run.quoted(m_target.url + u'/' + superTenantFolder()));
+                                  : m_run.redacted(m_target.url + u'/' + superTenantFolder()));
     case SvnFailure::NotFound:
-        return {Text::tr("No repository at %1").arg(m_run.quoted(m_target.url)),
+        return {Text::tr("No repository at %1").arg(m_run.redacted(m_target.url)),
                 Text::tr("Check the path of the URL. It starts with the name of the repository")};
     case SvnFailure::InsecureAuthentication:
         return {Text::tr("%1 requests an unencrypted password. It was not sent").arg(hostAndPort()),
@@ -242,8 +243,8 @@ void SvnConnectionTest::reportCertificate()
         return m_run.report(kCertificateCheck, ProbeStatus::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
-    const QJsonObject facts{{u"subject"_s, m_run.quoted(certificate.subject)},
-                            {u"issuer"_s, m_run.quoted(certificate.issuer)},
+    const QJsonObject facts{{u"subject"_s, m_run.redacted(certificate.subject)},
+                            {u"issuer"_s, m_run.redacted(certificate.issuer)},
                             {u"validFrom"_s, certificate.validFrom},
                             {u"validUntil"_s, certificate.validUntil},
                             {u"sha256"_s, certificate.sha256},
@@ -252,8 +253,8 @@ void SvnConnectionTest::reportCertificate()
     m_run.report(kCertificateCheck, ProbeStatus::Warned,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
-                     .arg(certificate.failures.join(", "_L1), m_run.quoted(certificate.subject),
-                          m_run.quoted(certificate.issuer), certificate.validFrom,
+                     .arg(certificate.failures.join(", "_L1), m_run.redacted(certificate.subject),
+                          m_run.redacted(certificate.issuer), certificate.validFrom,
                           certificate.validUntil, certificate.sha256, certificate.sha1),
                  Text::tr("The nodes accept it, but this test does not. Add its issuer to the "
                           "trusted certificates of this computer to test the rest"),
@@ -263,8 +264,8 @@ void SvnConnectionTest::reportCertificate()
 void SvnConnectionTest::reportRepository()
 {
     const QString version = extractSvnVersion(m_handshake.http.server);
-    QJsonObject facts{{u"uuid"_s, m_run.quoted(m_repository.uuid)},
-                      {u"root"_s, m_run.quoted(m_repository.root)},
+    QJsonObject facts{{u"uuid"_s, m_run.redacted(m_repository.uuid)},
+                      {u"root"_s, m_run.redacted(m_repository.root)},
                       {u"revision"_s, m_repository.revision}};
     if (!version.isEmpty())
         facts.insert(u"serverVersion"_s, version);
@@ -317,7 +318,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
     ProbeTask task;
     task.probe = u"svn"_s;
     task.where = u"deploymentSync/url"_s;
-    task.hosts = hostsOfPlan(input.plan);
+    task.hosts = plannedHostAddresses(input.plan);
     const QString password = input.secrets.value(kSvnPasswordName);
     task.secrets = {password};
     if (!target) {
@@ -325,7 +326,8 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         task.target = url.section(u'/', 0, 2).remove(userInfoPattern);
         task.checks = svnChecksForScheme({});
         task.run = [urlFault = target.error()](ProbeRun &run) {
-            run.giveUp(kSvnServerCheck, urlFault, Text::tr("Not tested: the URL is missing"));
+            run.failAndSkipRemaining(kSvnServerCheck, urlFault,
+                                     Text::tr("Not tested: the URL is missing"));
         };
         return {task};
     }

@@ -56,7 +56,7 @@ bool handleConnectRequest(QTcpSocket &client)
 void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
 {
     auto *server = new QTcpSocket(client);
-    prepareForJoin(*server);
+    prepareForForwarding(*server);
     QObject::connect(server, &QAbstractSocket::errorOccurred, client,
                      [client] { client->disconnectFromHost(); });
     QObject::connect(server, &QTcpSocket::connected, client, [client, server] {
@@ -65,8 +65,8 @@ void connectToSvnServer(QTcpSocket *client, const QString &address, int port)
             if (!handleConnectRequest(*client))
                 return;
             delete connectionContext;
-            joinSockets(client, server, kMaxSvnBytes);
-            joinSockets(server, client, kMaxSvnBytes);
+            forwardSocketData(client, server, kMaxSvnBytes);
+            forwardSocketData(server, client, kMaxSvnBytes);
         };
         QObject::connect(client, &QTcpSocket::readyRead, connectionContext, start);
         start();
