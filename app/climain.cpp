@@ -36,8 +36,8 @@ int main(int argc, char *argv[])
     das::useLanguage(das::languageFor(QLocale::system().uiLanguages()));
     // A locked ring asks its owner, who sits there only if there is a terminal.
     das::DesktopKeyring ring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
-    const das::Secrets environment = das::secretsOfEnvironment();
-    das::clearEnvironment();
+    const das::Secrets environment = das::secretsFromEnvironment();
+    das::clearPasswordVariables();
     return das::runCli(QCoreApplication::arguments(),
                        {std::cin, std::cout, std::cerr, environment, &ring});
 }

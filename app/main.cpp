@@ -98,7 +98,7 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 int main(int argc, char *argv[])
 {
     // das-setup reads them; a file manager that is opened from here has no use for them.
-    das::clearEnvironment();
+    das::clearPasswordVariables();
     const QApplication application(argc, argv);
     QApplication::setOrganizationName(u"das-setup"_s);
     QApplication::setApplicationName(u"das-setup-wizard"_s);

@@ -16,7 +16,7 @@ void runCheck(CommandContext &context)
     const QString &source = work->source;
     JarPlaces places{{}, source, {}};
     for (const NodePlan &node : work->plan.nodes)
-        places.homes.append(node.files());
+        places.homes.append(node.filesPath());
     for (const QString &jar : jarsOf(work->plan))
         places.named.insert(jar, jar);
     const PackSurveys packs{surveyPackAt(source, work->plan.product),

@@ -178,7 +178,7 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
     PackReads reads;
     PackSurvey survey;
     for (const auto &[node, path] : starts) {
-        const bool isSource = path == work.source && path != node.files();
+        const bool isSource = path == work.source && path != node.filesPath();
         if (isSource ? packs.source.has_value() : packs.homes.contains(path))
             continue;
         const std::unique_ptr<PackSource> pack = openPackOf(work, path, context);

@@ -133,7 +133,7 @@ bool isAskedFor(const QString &name, const ClusterPlan &plan)
 {
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &shared) {
         return databasePasswordName(shared.key) == name &&
-               plan.connectionOf(plan.databases.*shared.member).type->isByAccount;
+               plan.connectionOf(plan.databases.*shared.member).type->usesUserAsDatabase;
     });
 }
 

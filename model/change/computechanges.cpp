@@ -128,7 +128,7 @@ Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
             source.variable.isEmpty() &&
             (source.user != facts.texts.value(purpose + u".user"_s) ||
              !isSameServer(source.url, url) ||
-             (url != source.url && readJdbcUrl(source.url).value_or(DatabaseUrl()).heldPassword)))
+             (url != source.url && readJdbcUrl(source.url).value_or(DatabaseUrl()).hadPassword)))
             return failAt(
                 passwordKey(databasePasswordName(purpose)),
                 {Text::tr("%1 is missing (the password of %2). Enter it on the Databases page, or "
@@ -228,9 +228,9 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
             return failAt(passwordKey(name), valid.error());
     }
     const bool keepsMembership = m_plan.cluster.membership == Membership::Keep;
-    if ((keepsMembership || !node.like.isEmpty()) &&
+    if ((keepsMembership || !node.templateNodeId.isEmpty()) &&
         PackFiles(m_pack, m_profile).edited().isEmpty() &&
-        (!node.like.isEmpty() || isConfigured(node.home, m_profile)))
+        (!node.templateNodeId.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return applyEdits(node).map([&](NodeChanges changes) {
         if (keepsMembership && !m_names->findsMembers)
@@ -386,7 +386,7 @@ QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets)
 
 QStringList optionalSecretNames(const ClusterPlan &plan)
 {
-    return databasePasswordNames(plan).sliced(1) + accountPasswordNames(plan);
+    return databasePasswordNames(plan).sliced(1) + extraUserPasswordNames(plan);
 }
 
 } // namespace das

@@ -224,15 +224,15 @@ Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const Cluster
                                     const NodePlan &node, const Secrets &secrets,
                                     const PackSource &stock)
 {
-    const NodePlan *peer = node.like.isEmpty() ? &node : plan.node(node.like);
+    const NodePlan *peer = node.templateNodeId.isEmpty() ? &node : plan.node(node.templateNodeId);
     if (peer == nullptr)
-        return fail(Text::tr("node \"%1\" is not in the plan").arg(node.like));
+        return fail(Text::tr("node \"%1\" is not in the plan").arg(node.templateNodeId));
     Result<Snapshot> files = filesOfPeer(profile, *peer, node);
     if (!files)
         return tl::unexpected(files.error());
     replacePeerAddresses(*files, plan, *peer, node);
     NodePlan nodeWithoutPeer = node;
-    nodeWithoutPeer.like.clear();
+    nodeWithoutPeer.templateNodeId.clear();
     Result<NodeChanges> changes =
         computeChanges(profile, plan, nodeWithoutPeer, secrets, PeerView(*files, stock));
     if (!changes)

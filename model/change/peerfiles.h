@@ -23,9 +23,9 @@ QString addressPattern(const QString &address);
 /// Returns the changes that turn the original files into a copy of a peer node's configuration,
 /// with the plan's edits applied on top.
 ///
-/// The peer is `node.like`, or the node's own current installation if that is empty. Its snapshot
-/// or installation folder must be an absolute path. Fails if the peer is not in the plan, if its
-/// files cannot be read on this computer, or if computeChanges() fails.
+/// The peer is `node.templateNodeId`, or the node's own current installation if that is empty. Its
+/// snapshot or installation folder must be an absolute path. Fails if the peer is not in the plan,
+/// if its files cannot be read on this computer, or if computeChanges() fails.
 Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node, const Secrets &secrets,
                                     const PackSource &stock);

@@ -130,7 +130,8 @@ public:
             if (progress && !progress(int(i)))
                 return fail(Text::tr("stopped; nothing was changed"));
             Result<NodeChanges> changes =
-                (node.snapshot.isEmpty() && node.like.isEmpty() ? ofPack : ofNodes).of(starts[i]);
+                (node.snapshot.isEmpty() && node.templateNodeId.isEmpty() ? ofPack : ofNodes)
+                    .of(starts[i]);
             if (!changes)
                 return tl::unexpected(changes.error());
             if (Result<> staged = stageNode(node, m_hosts[i], *changes); !staged)

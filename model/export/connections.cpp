@@ -54,7 +54,7 @@ QList<Connection> dataServers(const ProductProfile &profile, const ClusterPlan &
 QList<Connection> servicesOf(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<Connection> found;
-    const ClusterPlan all = withServersOfUrls(plan);
+    const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
             found.append({host.name, QString::number(host.port), serverTitle(all, connection)});

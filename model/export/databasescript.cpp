@@ -25,7 +25,7 @@ QString tablesOf(const ProductProfile &profile, const ClusterPlan &plan)
         return newer + u'\n';
     const DatabaseConnection &connection = plan.connection();
     const DatabaseHost host = hostsOf(connection).first();
-    return QString(connection.type->strict->choice)
+    return QString(connection.type->strictMode->versionSwitch)
         .arg(shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
              older, newer);
 }
@@ -44,7 +44,7 @@ QString onServer(const ProductProfile &profile, ClusterPlan plan, const QString 
     if (plannedDatabases(plan).isEmpty())
         return {};
     DatabaseConnection &connection = plan.connection();
-    const bool hasHost = !connection.host.isEmpty() || connection.type->isByAccount;
+    const bool hasHost = !connection.host.isEmpty() || connection.type->usesUserAsDatabase;
     if (!hasHost)
         connection.host = u"HOST"_s;
     const QString variable = connection.type->passwordVariable;
@@ -81,10 +81,11 @@ QString databasesScript(const ProductProfile &profile, const ClusterPlan &plan)
                      "    stty echo 2>/dev/null || :\n"
                      "    echo >&2\n"
                      "}\n"_s.arg(folder.isEmpty() ? QString() : u'/' + folder);
-    const ClusterPlan all = withServersOfUrls(plan);
+    const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections) {
         if (unsupportedScheme(all, connection).isEmpty())
-            script += onServer(profile, onlyOn(all, connection), databasesFile(all, connection));
+            script += onServer(profile, planForConnection(all, connection),
+                               databasesFile(all, connection));
     }
     return script;
 }

@@ -33,9 +33,10 @@ QString tablesComment(const DatabaseType &type, const ProductProfile &profile, T
         return maker;
     const QString older = tableScript(type, profile, tables, false);
     const QString newer = tableScript(type, profile, tables, true);
-    if (tables == TableSource::MetricsScript || type.strict == nullptr)
+    if (tables == TableSource::MetricsScript || type.strictMode == nullptr)
         return u"tables: "_s + older;
-    return QString(older == newer ? type.strict->relaxedSession : type.strict->scripts)
+    return QString(older == newer ? type.strictMode->singleScriptNote
+                                  : type.strictMode->twoScriptsNote)
         .replace(u"{older}"_s, older)
         .replace(u"{newer}"_s, newer);
 }
@@ -68,19 +69,19 @@ QString createOnServer(const ProductProfile &profile, const ClusterPlan &plan)
     const DatabaseConnection &connection = plan.connection();
     QString sql =
         u"-- Databases of %1 for %2 on %3.\n"_s.arg(oneLine(profile.title), connection.type->title,
-                                                    oneLine(placeOf(connection))) +
-        QString(connection.type->note).replace(u"{user}"_s, oneLine(connection.user));
+                                                    oneLine(serverLocation(connection))) +
+        QString(connection.type->creationNote).replace(u"{user}"_s, oneLine(connection.user));
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         const bool isLatin1 = characterSetOf(profile, database.tables, true) == "latin1"_L1;
         sql += u"\n-- %1; %2\n"_s.arg(oneLine(database.purpose),
                                       tablesComment(*connection.type, profile, database.tables));
-        if (!connection.type->isByAccount && database.user != connection.user)
+        if (!connection.type->usesUserAsDatabase && database.user != connection.user)
             sql += u"-- The user %1 needs all privileges on it, not %2.\n"_s.arg(
                 oneLine(database.user), oneLine(connection.user));
         DatabaseConnection owner = inSchema(connection, database.schema);
-        if (!connection.type->isByAccount)
+        if (!connection.type->usesUserAsDatabase)
             owner.user = database.user;
-        sql += connection.type->create(owner, database.name, isLatin1);
+        sql += connection.type->creationSql(owner, database.name, isLatin1);
     }
     return sql;
 }
@@ -92,10 +93,10 @@ QList<PlannedDatabase> plannedDatabases(const ClusterPlan &plan)
     QList<PlannedDatabase> databases;
     for (const NodePlan &node : plan.databases.local.isEmbedded ? QList<NodePlan>() : plan.nodes)
         add(databases, {node.database, u"local registry of "_s + node.id, TableSource::ServerScript,
-                        userOf(plan, node), schemaOf(plan, ownDatabase(plan, node))});
+                        userOf(plan, node), schemaOf(plan, localRegistryDatabase(plan, node))});
     for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.counts(plan))
-            add(databases, {nameOf(plan, plan.databases.*shared.member), shared.purpose,
+        if (shared.isNeededBy(plan))
+            add(databases, {databaseNameOf(plan, plan.databases.*shared.member), shared.purpose,
                             shared.tables, userOf(plan, plan.databases.*shared.member),
                             schemaOf(plan, plan.databases.*shared.member)});
     }
@@ -107,11 +108,11 @@ QString tableScript(const DatabaseType &type, const ProductProfile &profile, Tab
 {
     switch (tables) {
     case TableSource::ServerScript:
-        return isStrict && type.strict != nullptr && profile.traits.strictScript
-                   ? QString(type.strict->script)
-                   : u"dbscripts/%1.sql"_s.arg(type.script);
+        return isStrict && type.strictMode != nullptr && profile.traits.strictScript
+                   ? QString(type.strictMode->script)
+                   : u"dbscripts/%1.sql"_s.arg(type.scriptName);
     case TableSource::MetricsScript:
-        return u"dbscripts/metrics/%1.sql"_s.arg(type.script);
+        return u"dbscripts/metrics/%1.sql"_s.arg(type.scriptName);
     case TableSource::Product:
     case TableSource::SparkScripts:
     case TableSource::Manual:
@@ -167,7 +168,7 @@ QString characterSetOf(const ProductProfile &profile, TableSource tables, bool t
 
 int databasesOfNode(const ClusterPlan &plan)
 {
-    const auto isThere = [&plan](const SharedDatabase &shared) { return shared.counts(plan); };
+    const auto isThere = [&plan](const SharedDatabase &shared) { return shared.isNeededBy(plan); };
     return int(std::ranges::count_if(sharedDatabases(), isThere)) +
            (plan.databases.local.isEmbedded ? 0 : 1);
 }
@@ -184,13 +185,13 @@ int connectionPools(const ProductProfile *profile, const ClusterPlan &plan)
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTexts english;
-    const ClusterPlan all = withServersOfUrls(plan);
+    const ClusterPlan all = withConnectionsForUrls(plan);
     QStringList parts;
     for (const DatabaseConnection &connection : all.connections) {
         if (const QString scheme = unsupportedScheme(all, connection); !scheme.isEmpty())
             parts.append(u"-- Create the %1 databases and their tables by hand.\n"_s.arg(scheme));
         else
-            parts.append(createOnServer(profile, onlyOn(all, connection)));
+            parts.append(createOnServer(profile, planForConnection(all, connection)));
     }
     return parts.join(u'\n');
 }
@@ -203,7 +204,7 @@ QString databasesFile(const ClusterPlan &plan, const DatabaseConnection &connect
 
 QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile)
 {
-    return plan.connection().type->client(plan.connection(), {}, sqlFile, false);
+    return plan.connection().type->clientCommand(plan.connection(), {}, sqlFile, false);
 }
 
 QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict)
@@ -211,18 +212,19 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan, bo
     QString commands;
     for (const DatabaseConnection &connection : plan.connections) {
         const DatabaseType &type = *connection.type;
-        for (const PlannedDatabase &database : plannedDatabases(onlyOn(plan, connection))) {
+        for (const PlannedDatabase &database :
+             plannedDatabases(planForConnection(plan, connection))) {
             const QString script = tableScript(type, profile, database.tables, isStrict);
             if (script.isEmpty())
                 continue;
-            const bool isRelaxed = isStrict && type.strict != nullptr &&
+            const bool isRelaxed = isStrict && type.strictMode != nullptr &&
                                    database.tables == TableSource::ServerScript &&
-                                   script != type.strict->script;
+                                   script != type.strictMode->script;
             const DatabaseConnection opened = inSchema(connection, database.schema);
             commands += cutsNames(profile, script)
                             ? u"sed 's/VARCHAR *(20)/VARCHAR(31)/' %1 | "_s.arg(script) +
-                                  type.client(opened, database.name, u"-"_s, isRelaxed)
-                            : type.client(opened, database.name, script, isRelaxed);
+                                  type.clientCommand(opened, database.name, u"-"_s, isRelaxed)
+                            : type.clientCommand(opened, database.name, script, isRelaxed);
         }
     }
     return commands;
@@ -234,9 +236,9 @@ QString tableCommands(const ProductProfile &profile, const ClusterPlan &plan)
     const QString older = tableCommands(profile, plan, false);
     if (newer == older)
         return newer;
-    const StrictModeWorkaround &strict = *defaultDatabaseType().strict;
-    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.newer), newer, Text::tr(strict.older),
-                                       older);
+    const StrictModeWorkaround &strict = *defaultDatabaseType().strictMode;
+    return u"# %1\n%2\n# %3\n%4"_s.arg(Text::tr(strict.strictVersions), newer,
+                                       Text::tr(strict.lenientVersions), older);
 }
 
 } // namespace das

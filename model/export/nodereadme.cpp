@@ -107,8 +107,9 @@ QString jarHints(const ProductProfile &profile, const ClusterPlan &plan)
             hints.append(u"- Copy %3 to `%1`. Its driver class must be %2.%4"_s.arg(
                 profile.driverFolder, markdownCode(connection.driverClass),
                 driverTitle(plan, connection),
-                unsupportedScheme(plan, connection).isEmpty() ? QString(connection.type->advice)
-                                                              : QString()));
+                unsupportedScheme(plan, connection).isEmpty()
+                    ? QString(connection.type->driverAdvice)
+                    : QString()));
     }
     hints.removeDuplicates();
     if (plan.deploymentSync.kind == SyncKind::Svn && plan.deploymentSync.clientJars.isEmpty())
@@ -239,7 +240,8 @@ QString nodeReadme(const ProductProfile &profile, const ClusterPlan &plan, const
     return introduction(profile, plan, node, changes, isWholePack) +
            (isWholePack ? unpackSteps(node, *topFolder)
                         : applySteps(node, changes.unchanged.has_value())) +
-           (changes.unchanged || !node.like.isEmpty() ? QString() : jarHints(profile, plan)) +
+           (changes.unchanged || !node.templateNodeId.isEmpty() ? QString()
+                                                                : jarHints(profile, plan)) +
            hostsStep(hosts) + vaultStep(profile, plan, node) +
            startStep(profile, plan, node, changes, bundle) + rebootStep(plan, node, bundle) +
            portsTable(profile, plan, node) + sparkLink(profile, plan, node, isWholePack) +

@@ -70,7 +70,8 @@ QString databasesHtml(const ClusterPlan &plan)
     for (const DatabaseConnection &connection : plan.connections) {
         const QString server = u"%1, %2:%3"_s.arg(serverTitle(plan, connection), connection.host,
                                                   QString::number(connection.port));
-        for (const PlannedDatabase &database : plannedDatabases(onlyOn(plan, connection)))
+        for (const PlannedDatabase &database :
+             plannedDatabases(planForConnection(plan, connection)))
             rows.append({u"<b>%1</b>"_s.arg(escaped(database.name)), escaped(database.purpose),
                          escaped(server), escaped(database.user)});
     }

@@ -38,17 +38,17 @@ QString databaseLines(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QString lines;
     for (const DatabaseConnection &connection : plan.connections) {
-        const ClusterPlan server = onlyOn(plan, connection);
+        const ClusterPlan server = planForConnection(plan, connection);
         const int databases = databasesOfNode(server);
         const int pools = connectionPools(&profile, server);
         if (databases == 0)
             continue;
         const QString limit = unsupportedScheme(plan, connection).isEmpty()
-                                  ? markdownCode(connection.type->limit)
+                                  ? markdownCode(connection.type->connectionLimitSetting)
                                   : u"the connection limit"_s;
         lines += u"- %1 on %2, reachable from every node, for the user %3. Each node uses %4 "
                  "databases, with about %5 connections each%6. For %7 nodes, set %8 above "_s.arg(
-                     serverTitle(plan, connection), markdownText(placeOf(connection)),
+                     serverTitle(plan, connection), markdownText(serverLocation(connection)),
                      markdownCode(connection.user), QString::number(databases),
                      QString::number(kConnectionsPerPool),
                      pools > databases ? u", plus as many for the index data"_s : QString(),
@@ -163,11 +163,12 @@ QString databasesTable(const ClusterPlan &plan)
 {
     QString table = u"\n| database | purpose | tables |\n| --- | --- | --- |\n"_s;
     for (const DatabaseConnection &connection : plan.connections) {
-        for (const PlannedDatabase &database : plannedDatabases(onlyOn(plan, connection))) {
+        for (const PlannedDatabase &database :
+             plannedDatabases(planForConnection(plan, connection))) {
             QString holds = database.purpose;
             if (plan.connections.size() > 1)
                 holds += u", on "_s + connection.host;
-            if (database.user != connection.user && !connection.type->isByAccount)
+            if (database.user != connection.user && !connection.type->usesUserAsDatabase)
                 holds += u", user "_s + database.user;
             const QString maker = tableMaker(database.tables);
             table += u"| %1 | %2 | %3 |\n"_s.arg(markdownCode(database.name), markdownText(holds),

@@ -110,7 +110,8 @@ void readReferences(PackFiles &files, const ProductProfile &profile, Home &home)
     // Product-specific databases have no reference; the product looks up a fixed JNDI name.
     for (const SharedDatabase &shared : sharedDatabases()) {
         const DataSource *source = home.findSource(&SourceName::jndiName, shared.jndiName);
-        if (source != nullptr && !shared.products.front().isEmpty() && shared.isOf(profile.id))
+        if (source != nullptr && !shared.productPrefixes.front().isEmpty() &&
+            shared.existsInProduct(profile.id))
             home.references[shared.key] = {source->jndiName, source->place, true};
     }
 }
@@ -178,7 +179,7 @@ void recordSourceNames(Home &home)
     };
     recordSource(kLocalKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &shared : sharedDatabases())
-        recordSource(shared.key, shared.file);
+        recordSource(shared.key, shared.datasourceFile);
     const QList<SourceName> assignedSources = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
         if (std::ranges::count(assignedSources, source.name, &SourceName::name) == 0)

@@ -73,14 +73,14 @@ void checkReferences(ImportState &state, const HomeReading &home)
         const HomeValue name = home.references.value(shared.key);
         const DataSource *source = home.sourceFor(shared.key);
         if (source == nullptr && home.references.contains(shared.key))
-            reportMissingSource(state, home, Text::tr(shared.owner), name);
+            reportMissingSource(state, home, Text::tr(shared.nameInMessages), name);
         else if (source != nullptr && source == localSource)
-            state.addIssue(
-                home, name.place,
-                {u"import.database.local"_s,
-                 Text::tr("%1 keeps %2 in its own database").arg(home.id, Text::tr(shared.owner)),
-                 Text::tr("\"%1\" is what this node's registry uses.").arg(name.text),
-                 Text::tr("Enter the datasource that all nodes share")});
+            state.addIssue(home, name.place,
+                           {u"import.database.local"_s,
+                            Text::tr("%1 keeps %2 in its own database")
+                                .arg(home.id, Text::tr(shared.nameInMessages)),
+                            Text::tr("\"%1\" is what this node's registry uses.").arg(name.text),
+                            Text::tr("Enter the datasource that all nodes share")});
     }
 }
 

@@ -44,9 +44,9 @@ Texts datasourceFields(const DataSource &source)
         databaseTypeOf(url) == nullptr ? defaultDatabaseType() : *databaseTypeOf(url);
     const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
     const bool isParsed = parts.type != nullptr;
-    const WholeUrl whole =
-        isParsed ? WholeUrl{{}, parts.database} : readWholeUrl(url).value_or(WholeUrl());
-    const QString account = accountOf(url, source.user);
+    const UrlTemplate whole =
+        isParsed ? UrlTemplate{{}, parts.database} : readUrlTemplate(url).value_or(UrlTemplate());
+    const QString account = effectiveUser(url, source.user);
     return {{u"type"_s, type.name},
             {u"host"_s, parts.host},
             {u"port"_s, isParsed ? parts.port : QString::number(type.port)},
@@ -58,7 +58,7 @@ Texts datasourceFields(const DataSource &source)
             {u"url"_s, whole.url},
             {u"user"_s, account},
             {u"schema"_s, parts.schema},
-            {u"name"_s, type.isByAccount ? account : whole.database},
+            {u"name"_s, type.usesUserAsDatabase ? account : whole.database},
             {u"ownUrl"_s, isParsed || !whole.url.isEmpty() ? QString() : url}};
 }
 
@@ -91,7 +91,7 @@ bool checkUrlAndUser(ImportState &state, const HomeReading &home, const DataSour
         return refuse(
             Text::tr("%1: the URL of %2 does not have the form jdbc:mysql://HOST:PORT/DATABASE"),
             Text::tr("Correct it, or enter the database in the plan"));
-    if (url ? url->heldPassword : withoutUrlPassword(source.url) != source.url)
+    if (url ? url->hadPassword : withoutUrlPassword(source.url) != source.url)
         state.addIssue(home, source.urlValue.place,
                        {u"mysql.url-options.secret"_s,
                         Text::tr("%1: the URL of %2 contains a password").arg(home.id, source.name),
@@ -114,7 +114,7 @@ struct DatabasePurpose {
 
 /// Collects each node's datasource fields for one database. An embedded H2 database is accepted if
 /// it is allowed and no node uses a server; otherwise it is reported.
-void observePurpose(ImportState &state, DatabasePurpose &purpose, bool mayBeFile, bool isNeeded)
+void observePurpose(ImportState &state, DatabasePurpose &purpose, bool mayBeEmbedded, bool isNeeded)
 {
     Observations embeddedSources;
     for (const HomeReading &home : std::as_const(state.homes)) {
@@ -134,11 +134,11 @@ void observePurpose(ImportState &state, DatabasePurpose &purpose, bool mayBeFile
         }
     }
     purpose.database->isEmbedded =
-        mayBeFile && purpose.observations.isEmpty() && !embeddedSources.isEmpty();
+        mayBeEmbedded && purpose.observations.isEmpty() && !embeddedSources.isEmpty();
     for (const Observation &embedded :
          purpose.database->isEmbedded ? Observations() : embeddedSources)
         state.addIssue(*embedded.home, embedded.value.place,
-                       embeddedDatabaseIssue(*embedded.home, embedded.value.text, !mayBeFile));
+                       embeddedDatabaseIssue(*embedded.home, embedded.value.text, !mayBeEmbedded));
 }
 
 /// Determines the majority value of each field and reports the nodes that differ. The local
@@ -180,15 +180,16 @@ void addConnection(ImportState &state, const QList<DatabasePurpose> &purposes)
     for (const DatabasePurpose &purpose : purposes)
         users.append({nullptr, majorityOf(purpose.observations.value(u"user"_s))});
     for (const Setting &setting : settingsOf(connection)) {
-        setting.of.write(&connection, first.serverFields.value(setting.key));
+        setting.accessor.write(&connection, first.serverFields.value(setting.key));
         state.places.insert(connectionKey(connection, setting.key),
                             state.places.value(u"databases/%1/%2"_s.arg(first.key, setting.key)));
     }
-    if (!connection.type->isByAccount)
+    if (!connection.type->usesUserAsDatabase)
         connection.user = majorityOf(users).text;
     for (const DatabasePurpose &purpose : purposes) {
         const QString user = purpose.databaseFields.value(u"user"_s);
-        const bool usesConnectionUser = user == connection.user || connection.type->isByAccount;
+        const bool usesConnectionUser =
+            user == connection.user || connection.type->usesUserAsDatabase;
         *purpose.database = {false, connection.name, purpose.databaseFields[u"name"_s],
                              usesConnectionUser ? QString() : user};
         purpose.database->schema = purpose.databaseFields[u"schema"_s];
@@ -209,7 +210,7 @@ void chooseLocalRegistryConnection(ClusterPlan &plan, const DatabasePurpose &loc
             return driverClassOf(connection, source.url) == source.driver.text;
         });
     if (found == plan.connections.end()) {
-        found = plan.connections.insert(found, serverAt(source.url, plan.connection()));
+        found = plan.connections.insert(found, connectionForUrl(source.url, plan.connection()));
         found->name = kLocalKey;
         found->driverClass = source.driver.text;
         found->host = found->url = QString();
@@ -233,8 +234,8 @@ void importLocalRegistry(ImportState &state, const Observation &name)
         node.databaseSchema.clear();
         node.databaseUrl = url;
     }
-    if (source.userValue.alias.isEmpty() && accountOf(url, source.user) != userOf(plan, node))
-        node.databaseUser = accountOf(url, source.user);
+    if (source.userValue.alias.isEmpty() && effectiveUser(url, source.user) != userOf(plan, node))
+        node.databaseUser = effectiveUser(url, source.user);
 }
 
 } // namespace
@@ -243,8 +244,8 @@ void importDatabases(ImportState &state)
 {
     ClusterPlan &plan = state.plan;
     QList<QList<DatabasePurpose>> servers;
-    const auto importPurpose = [&](DatabasePurpose purpose, bool mayBeFile, bool isNeeded) {
-        observePurpose(state, purpose, mayBeFile, isNeeded);
+    const auto importPurpose = [&](DatabasePurpose purpose, bool mayBeEmbedded, bool isNeeded) {
+        observePurpose(state, purpose, mayBeEmbedded, isNeeded);
         agreeOnFields(state, purpose);
         const auto sameServer =
             std::ranges::find_if(servers, [&purpose](const QList<DatabasePurpose> &server) {
@@ -256,8 +257,8 @@ void importDatabases(ImportState &state)
     };
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (!shared.holdsEvents || plan.eventStore.kind == EventStoreKind::Database)
-            importPurpose({shared.key, &(plan.databases.*shared.member)}, shared.mayBeFile,
-                          shared.isNeeded);
+            importPurpose({shared.key, &(plan.databases.*shared.member)}, shared.mayBeEmbedded,
+                          shared.isMandatory);
     }
     const DatabasePurpose localRegistry =
         importPurpose({kLocalKey, &plan.databases.local}, true, true);

@@ -17,7 +17,7 @@ void importValue(ImportState &state, const QString &planKey, const HomeValue &fo
 {
     state.places.insert(planKey, found.place);
     const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
-    if (const QVariant value = valueOfText(found.text, currentPlanValue); value.isValid())
+    if (const QVariant value = valueFromText(found.text, currentPlanValue); value.isValid())
         return setValueAt(state.plan, planKey, value);
     // Validation rejects -1, which prevents the default value from being deployed unnoticed.
     if (currentPlanValue.value.typeId() == QMetaType::Int)
@@ -86,7 +86,7 @@ void importDerivedSettings(ImportState &state)
     if (const HomeValue store = majorityValue(u"store.events.hbase"_s); store.isThere)
         importValue(state, u"eventStore/kind"_s, {recordStoreKind(store.text), store.place});
     const QString target = majorityValue(u"registry.mount.config.target"_s).text;
-    if (target != kConfigMount || !usualConfigPath(state.plan.product).isEmpty())
+    if (target != kConfigMount || !defaultConfigPath(state.plan.product).isEmpty())
         state.plan.registry.configPath = target;
     const Observations kinds = state.observe(u"registry.mount.governance.kind"_s) +
                                state.observe(u"registry.mount.config.kind"_s);
@@ -107,12 +107,12 @@ void importDatasourceSettings(ImportState &state)
     Observations vaultUsage;
     QMap<QString, Observations> pools;
     for (const HomeReading &home : std::as_const(state.homes)) {
-        HomeValue usesVault{textOf(false), home.sources.value(0).place};
+        HomeValue usesVault{valueToText(false), home.sources.value(0).place};
         for (const DataSource &source : home.sources) {
             pools[source.name].append(
                 {&home, {source.maxPoolSize.text.trimmed(), source.maxPoolSize.place}});
             if (!source.alias.isEmpty())
-                usesVault = {textOf(true), source.place};
+                usesVault = {valueToText(true), source.place};
         }
         vaultUsage.append({&home, usesVault});
     }

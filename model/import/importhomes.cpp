@@ -82,7 +82,7 @@ PackSurveys addNodes(ImportState &state)
         node.home = home.path;
         node.snapshot = home.snapshot == nullptr ? QString() : home.survey.path;
         home.survey.path = home.path;
-        surveys.homes.insert(node.files(), home.survey);
+        surveys.homes.insert(node.filesPath(), home.survey);
         state.places.insert(home.nodeKey() + u"/home"_s, {home.path});
         if (home.survey.edited.isEmpty())
             state.addIssue(home, {home.path},

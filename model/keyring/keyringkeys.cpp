@@ -23,7 +23,7 @@ QString accountKey(DatabaseConnection connection, const QString &url, const QStr
         connection.port = parts->port.toInt();
     }
     // Where databases are accounts, one password may do for all of them.
-    const bool isForAll = user.isEmpty() && connection.type->isByAccount;
+    const bool isForAll = user.isEmpty() && connection.type->usesUserAsDatabase;
     if (connection.host.isEmpty() || (user.isEmpty() && !isForAll))
         return {};
     const QString host =
@@ -68,7 +68,7 @@ QStringList ringPasswordNames(const ClusterPlan &plan)
     QStringList names;
     for (const DatabaseConnection &connection : plan.connections)
         names.append(passwordName(plan, connection));
-    return names + accountPasswordNames(plan) + QStringList{kSvnPasswordName};
+    return names + extraUserPasswordNames(plan) + QStringList{kSvnPasswordName};
 }
 
 } // namespace das

@@ -52,7 +52,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
 {
     QList<PackSurvey> surveys = packs.homes.values();
     const auto hasHomeHere = [&packs](const NodePlan &node) {
-        return packs.homes.contains(node.files()) || !node.like.isEmpty();
+        return packs.homes.contains(node.filesPath()) || !node.templateNodeId.isEmpty();
     };
     if (packs.source && (surveys.isEmpty() || !std::ranges::all_of(plan.nodes, hasHomeHere)))
         surveys.append(*packs.source);
@@ -60,7 +60,7 @@ QList<JarSource> missingJars(const ClusterPlan &plan, const PackSurveys &packs)
         return surveys.isEmpty() || std::ranges::any_of(surveys, lacks);
     };
     QList<JarSource> jars;
-    for (const DatabaseConnection &connection : withoutDriver(plan)) {
+    for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
         if (anyPack([&](const PackSurvey &pack) {
                 return !pack.drivers.contains(connection.type->name);
             }))

@@ -66,7 +66,7 @@ struct PackSurvey {
 /// The packs of a plan that are within reach. What is not here was not looked at.
 struct PackSurveys {
     std::optional<PackSurvey> source;
-    QHash<QString, PackSurvey> homes; ///< by NodePlan::files()
+    QHash<QString, PackSurvey> homes; ///< by NodePlan::filesPath()
     JarSurveys jars{};                ///< on this machine
 
     bool operator==(const PackSurveys &) const = default;

@@ -21,7 +21,7 @@ QString roleName(Role role)
 std::optional<Role> roleNamed(QStringView name)
 {
     const auto *row =
-        std::ranges::find_if(kRoleWords, [name](const auto &each) { return each.word == name; });
+        std::ranges::find_if(kRoleWords, [name](const auto &entry) { return entry.word == name; });
     return row == kRoleWords.end() ? std::nullopt : std::optional(row->value);
 }
 
@@ -48,8 +48,8 @@ QString patternName(Pattern pattern)
 
 std::optional<Pattern> patternNamed(QStringView name)
 {
-    const auto *row =
-        std::ranges::find_if(kPatternWords, [name](const auto &each) { return each.word == name; });
+    const auto *row = std::ranges::find_if(
+        kPatternWords, [name](const auto &entry) { return entry.word == name; });
     return row == kPatternWords.end() ? std::nullopt : std::optional(row->value);
 }
 
@@ -77,14 +77,15 @@ const NodePlan *ClusterPlan::node(QStringView id) const
 
 int megabytesOf(const QString &heapSize)
 {
-    static const QRegularExpression form(u"\\A([1-9][0-9]{0,11})([kKmMgG]?)\\z"_s);
-    const QRegularExpressionMatch match = form.match(heapSize);
+    static const QRegularExpression sizePattern(u"\\A([1-9][0-9]{0,11})([kKmMgG]?)\\z"_s);
+    const QRegularExpressionMatch match = sizePattern.match(heapSize);
     const qint64 number = match.captured(1).toLongLong();
     const QString unit = match.captured(2).toLower();
-    constexpr qint64 kNext = 1024;
-    const qint64 size = unit == u'g'   ? number * kNext
-                        : unit == u'm' ? number
-                                       : number / (unit == u'k' ? kNext : kNext * kNext);
+    constexpr qint64 kUnitFactor = 1024;
+    const qint64 size = unit == u'g' ? number * kUnitFactor
+                        : unit == u'm'
+                            ? number
+                            : number / (unit == u'k' ? kUnitFactor : kUnitFactor * kUnitFactor);
     return size > std::numeric_limits<int>::max() ? 0 : int(size);
 }
 
@@ -115,9 +116,9 @@ bool isExternalSpark(const QString &master)
 
 bool isSvnKitBundle(const QString &path)
 {
-    static const QRegularExpression bundle(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
-    return bundle.match(path).hasMatch();
+    static const QRegularExpression bundlePattern(u"(\\A|/)svnkit[^/]*(all|bundle|wso2)[^/]*\\z"_s,
+                                                  QRegularExpression::CaseInsensitiveOption);
+    return bundlePattern.match(path).hasMatch();
 }
 
 bool needsPack(const ClusterPlan &plan)

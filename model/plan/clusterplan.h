@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// The plan: a plain-value description of one cluster with its nodes, databases and services.
+/// planjson.h loads and saves plans, the wizard edits them, validate() checks them, and the
+/// configuration files of every node are computed from them.
 #include "plan/databasetypes.h"
 
 #include <QFlags>
@@ -13,40 +17,49 @@
 
 namespace das {
 
-/// What a node does (facts: clustering, roles).
+/// A function that a node performs in the cluster. A node can have several roles
+/// (facts: clustering, roles).
 enum class Role : quint8 { Receiver = 1, Indexer = 2, Analyzer = 4, Dashboard = 8 };
 Q_DECLARE_FLAGS(Roles, Role)
 Q_DECLARE_OPERATORS_FOR_FLAGS(Roles)
 
-/// The roles in the order of the plan file: receiver, indexer, analyzer, dashboard.
+/// Returns all roles in the order of the plan file: receiver, indexer, analyzer, dashboard.
 const QList<Role> &allRoles();
-/// "receiver", "indexer", "analyzer" or "dashboard".
+/// Returns the role's keyword in the plan file: "receiver", "indexer", "analyzer" or "dashboard".
 QString roleName(Role role);
+/// Returns the role with the keyword `name`, or std::nullopt if there is no such role.
 std::optional<Role> roleNamed(QStringView name);
-/// Those that are set, in the same order, and their names.
+/// Returns the roles that are set in `roles`, in the order of allRoles().
 QList<Role> rolesOf(Roles roles);
+/// Returns the keywords of the roles that are set in `roles`, in the order of allRoles().
 QStringList roleNames(Roles roles);
 
+/// The deployment pattern, which determines how the roles are spread over the nodes.
 enum class Pattern : quint8 { FullyDistributed, MinimumHa, Custom };
-/// "fully-distributed", "minimum-ha" or "custom".
+/// Returns the pattern's keyword in the plan file: "fully-distributed", "minimum-ha" or "custom".
 QString patternName(Pattern pattern);
+/// Returns the pattern with the keyword `name`, or std::nullopt if there is no such pattern.
 std::optional<Pattern> patternNamed(QStringView name);
 
 enum class EventStoreKind : quint8 { HBase, Database };
-/// What a mount does to what the node has at that path itself (facts: registry, shared registry).
+/// Selects whether a registry mount replaces or only hides the node's local data at the mount path
+/// (facts: registry, shared registry).
 enum class MountKind : quint8 { Replace, Virtual };
-/// How the nodes find each other. Keep: by a scheme that the homes have, which is left as it is.
+/// Selects how nodes discover each other. Wka configures a list of well-known addresses; Keep
+/// leaves the membership scheme of each installation folder unchanged.
 enum class Membership : quint8 { Wka, Keep };
+/// Selects how deployed artifacts are synchronized between nodes: through Subversion or not at all.
 enum class SyncKind : quint8 { Svn, None };
 
-/// A value of an enumeration, and its word in the plan file.
+/// Maps a value, usually an enumerator, to the keyword that represents it in a file.
 template <typename Enum>
 struct Word {
     Enum value;
     QLatin1StringView word;
 };
+// Clang 14 needs this explicit deduction guide because it cannot deduce aggregate arguments.
 template <typename Enum>
-Word(Enum, QLatin1StringView) -> Word<Enum>; // clang 14 does not find it by itself
+Word(Enum, QLatin1StringView) -> Word<Enum>;
 inline constexpr std::array kRoleWords{
     Word{Role::Receiver, "receiver"_L1}, Word{Role::Indexer, "indexer"_L1},
     Word{Role::Analyzer, "analyzer"_L1}, Word{Role::Dashboard, "dashboard"_L1}};
@@ -55,7 +68,7 @@ inline constexpr std::array kPatternWords{Word{Pattern::FullyDistributed, "fully
                                           Word{Pattern::Custom, "custom"_L1}};
 inline constexpr std::array kEventStoreWords{
     Word{EventStoreKind::HBase, "hbase"_L1}, Word{EventStoreKind::Database, "database"_L1},
-    Word{EventStoreKind::Database, "mysql"_L1}}; // as version 1 has it
+    Word{EventStoreKind::Database, "mysql"_L1}}; // Version 1 of the plan file uses "mysql".
 inline constexpr std::array kSyncWords{Word{SyncKind::Svn, "svn"_L1},
                                        Word{SyncKind::None, "none"_L1}};
 
@@ -64,36 +77,52 @@ inline constexpr std::array kMountWords{Word{MountKind::Replace, "replace"_L1},
 inline constexpr std::array kMembershipWords{Word{Membership::Wka, "wka"_L1},
                                              Word{Membership::Keep, "keep"_L1}};
 
-/// A database server, and the account that opens its databases.
+/// Describes a database server and the database user that the nodes sign in with.
 struct DatabaseConnection {
-    QString name = u"main"_s;                          ///< its key in the plan file
-    const DatabaseType *type = &defaultDatabaseType(); ///< never nullptr
-    QString host;                                      ///< several for fail-over: "db1,db2:3307"
+    /// The unique name of the connection, which is its key under "connections" in the plan file.
+    QString name = u"main"_s;
+    /// The kind of database server, such as MySQL. The pointer is never null.
+    const DatabaseType *type = &defaultDatabaseType();
+    /// The server's host, or a comma-separated list of failover hosts such as "db1,db2:3307".
+    QString host;
     int port = type->port;
     QString user;
-    QString urlOptions; ///< "key=value&key=value", without the "?"
-    QString service;    ///< Oracle's, or a SID
+    /// The URL parameters without a leading "?", for example "key=value&key=value".
+    QString urlOptions;
+    /// The Oracle service name. If it is empty, the JDBC URL uses `sid` instead.
+    QString service;
     QString sid;
-    QString instance; ///< of SQL Server, in place of the port
-    QString url;      ///< in place of what is made of these; {database} stands for the database
+    /// The name of a SQL Server instance. If set, the JDBC URL uses it instead of the port.
+    QString instance;
+    /// A complete JDBC URL. If set, it overrides host, port and URL parameters. The placeholder
+    /// {database} is replaced with the database name.
+    QString url;
     QString driverClass;
-    QString driverJar;   ///< path of the driver's jar; empty if it is put in place by hand
-    QJsonObject unknown; ///< keys of the plan file that this version does not know; kept on save
+    /// The path of the JDBC driver jar. Empty if the administrator installs the driver manually.
+    QString driverJar;
+    /// JSON keys that this program version does not recognize. Saving the plan preserves them.
+    QJsonObject unknownKeys;
 
     bool operator==(const DatabaseConnection &) const = default;
 };
 
-/// A database of one purpose. What is empty is the connection's.
+/// Describes the database for one purpose, such as the user store. An empty user or URL is derived
+/// from the database's connection.
 struct Database {
-    bool isEmbedded = false; ///< the pack's own file database, which is left as it is
-    QString connection = {}; ///< empty: the first
+    /// True if the nodes keep using the embedded H2 file database of the product pack.
+    bool isEmbedded = false;
+    /// The name of a DatabaseConnection in the plan. Empty selects the first connection.
+    QString connection = {};
     QString name = {};
     QString user = {};
-    QString schema = {}; ///< PostgreSQL: where the tables lie, beside those of others
-    QString url = {};    ///< a JDBC URL that the connection cannot make
-    QJsonObject unknown = {};
+    /// The PostgreSQL schema that contains the tables. Empty selects the default schema.
+    QString schema = {};
+    /// A complete JDBC URL. If set, it overrides the URL that is built from the connection.
+    QString url = {};
+    QJsonObject unknownKeys = {};
 
-    /// Whether the plan says where it is; what it does not speak of stays as it is.
+    /// Returns true if the plan puts the database on a server by setting its name, user or URL.
+    /// The datasource of any other database is left unchanged.
     bool isPlanned() const
     {
         return !isEmbedded && !(name.isEmpty() && user.isEmpty() && url.isEmpty());
@@ -101,48 +130,55 @@ struct Database {
     bool operator==(const Database &) const = default;
 };
 
-/// The databases by purpose; plan/databases.h tells what each is for.
+/// Holds the cluster's databases, one per purpose. sharedDatabases() describes each shared one.
 struct Databases {
     Database users;
     Database registry;
-    Database configRegistry; ///< where /_system/config has one of its own
+    /// An optional separate database for the config registry, which is mounted at /_system/config.
+    Database configRegistry;
     Database metrics;
     Database processedData;
-    Database eventStore;  ///< counts only with EventStoreKind::Database
-    Database statistics;  ///< API Manager Analytics: what API Manager shows
-    Database geolocation; ///< API Manager and Identity Server Analytics, optional
-    Database local;       ///< each node's own registry, which is named by the node
-    QJsonObject unknown;
+    /// The database for events. It is used only with EventStoreKind::Database.
+    Database eventStore;
+    /// The usage statistics that API Manager displays. Only API Manager Analytics has them.
+    Database statistics;
+    /// An optional database of IP address locations for API Manager and Identity Server Analytics.
+    Database geolocation;
+    /// The common settings of all local registries. NodePlan::database has each node's database
+    /// name.
+    Database local;
+    QJsonObject unknownKeys;
 
     bool operator==(const Databases &) const = default;
 };
 
-/// How the registry that all nodes share is mounted. What is not set stays as it is.
+/// Describes how the nodes mount the shared registry.
 struct RegistryPlan {
-    QString configPath; ///< what /_system/config leads to
+    /// The path in the shared registry to which /_system/config is mapped.
+    QString configPath;
     std::optional<MountKind> mount;
-    QJsonObject unknown;
+    QJsonObject unknownKeys;
 
     bool operator==(const RegistryPlan &) const = default;
 };
 
-/// Where HBase keeps its state in ZooKeeper unless it is told otherwise.
-inline constexpr QLatin1StringView kUsualZnode{"/hbase"};
+/// The default ZooKeeper node under which HBase stores its state.
+inline constexpr QLatin1StringView kDefaultZnodeParent{"/hbase"};
 
 struct EventStorePlan {
     EventStoreKind kind = EventStoreKind::HBase;
-    QString hbaseMaster;         ///< "host:port"
-    QStringList zookeeperQuorum; ///< host names
+    QString hbaseMaster;         ///< The address of the HBase master as "host:port".
+    QStringList zookeeperQuorum; ///< The host names of the ZooKeeper servers, without ports.
     int zookeeperPort = 2181;
-    QString znodeParent = kUsualZnode;
-    QString hdfs;       ///< "hdfs://host:port"; DAS 3.0.0 only
-    QString dfsDataDir; ///< DAS 3.0.0 only
-    QJsonObject unknown;
+    QString znodeParent = kDefaultZnodeParent;
+    QString hdfs;       ///< The NameNode URL as "hdfs://host:port". Only DAS 3.0.0 uses HDFS.
+    QString dfsDataDir; ///< The value of Hadoop's dfs.data.dir. Only DAS 3.0.0 uses HDFS.
+    QJsonObject unknownKeys;
 
     bool operator==(const EventStorePlan &) const = default;
 };
 
-/// One line of the hosts file.
+/// Maps a host name to an IP address, like one line of /etc/hosts.
 struct HostEntry {
     QString name;
     QString address;
@@ -150,78 +186,98 @@ struct HostEntry {
     bool operator==(const HostEntry &) const = default;
 };
 
+/// Configures the deployment synchronizer, which distributes deployed artifacts through Subversion.
 struct DeploymentSyncPlan {
     SyncKind kind = SyncKind::None;
     QString url;
     QString user;
     bool appendTenantId = true;
-    QString autoCommitNode; ///< id of the one node that commits
-    QStringList clientJars; ///< paths of SVNKit, its parts and Trilead
-    QJsonObject unknown;
+    QString autoCommitNode; ///< The ID of the only node that commits artifacts to Subversion.
+    QStringList clientJars; ///< The paths of the SVN client libraries (SVNKit and Trilead).
+    QJsonObject unknownKeys;
 
     bool operator==(const DeploymentSyncPlan &) const = default;
 };
 
 struct ClusterSettings {
     QString domain;
-    /// The role whose nodes the member lists name; none: each node lists all others.
+    /// If set, only nodes with this role are listed as well-known cluster members in axis2.xml.
+    /// Otherwise each node lists all other nodes.
     std::optional<Role> wellKnownMembers;
     Membership membership = Membership::Wka;
-    bool secureVault = false; ///< passwords stand encrypted (facts: vault, secure vault)
-    QJsonObject unknown;
+    /// True if passwords are stored encrypted in WSO2's Secure Vault (facts: vault, secure vault).
+    bool secureVault = false;
+    QJsonObject unknownKeys;
 
     bool operator==(const ClusterSettings &) const = default;
 };
 
 struct SparkPlan {
-    QString master; ///< isExternalSpark(); empty: the analyzers' own
+    /// The master URL of an external Spark cluster. If it is empty, the analyzer nodes run Spark.
+    QString master;
     int masterCount = 1;
-    QString symbolicLink; ///< empty: none
-    QJsonObject unknown;
+    /// The path of a symbolic link to the installation folder, identical on all analyzer nodes.
+    /// Empty if no link is used.
+    QString symbolicLink;
+    QJsonObject unknownKeys;
 
     bool operator==(const SparkPlan &) const = default;
 };
 
 struct EventProcessorPlan {
-    bool persistence = true; ///< keeps the state on disk (facts: event processing, state)
-    QJsonObject unknown;
+    /// True if the event processor saves its state to disk (facts: event processing, state).
+    bool persistence = true;
+    QJsonObject unknownKeys;
 
     bool operator==(const EventProcessorPlan &) const = default;
 };
 
+/// Describes one node, which is one server of the cluster.
 struct NodePlan {
     QString id;
     Roles roles;
     QString ip;
-    int port = 4000; ///< Hazelcast's own; no offset moves it (facts: clustering, port)
+    /// The Hazelcast cluster port. The port offset does not apply to it (facts: clustering, port).
+    int port = 4000;
     int portOffset = 0;
-    QString heapSize; ///< as Java's -Xmx takes it, "4g"; empty: the launcher's own
+    /// The maximum Java heap size in -Xmx syntax, such as "4g". Empty keeps the launcher's value.
+    QString heapSize;
     QString hostName;
     QString managementHostName;
-    QString database; ///< its own WSO2_CARBON_DB
-    // What of it is not as Databases::local has it:
+    /// The name of the database that holds the node's local registry (datasource WSO2_CARBON_DB).
+    QString database;
+    // If set, the next three members override the values of Databases::local for this node.
     QString databaseUser;
     QString databaseSchema;
     QString databaseUrl;
-    QString home;     ///< the unpacked pack; for EI the pack's root
-    QString snapshot; ///< file with what the node has (pack/snapshot.h), from which it then starts
-    QString like;     ///< id of the node whose files it starts from while its own are stock
-    QJsonObject unknown;
+    /// The installation folder on the node's host. For Enterprise Integrator, this is the root
+    /// folder of the product pack, not wso2/analytics.
+    QString home;
+    /// The path of a snapshot of the node's current files (see pack/snapshot.h). If set, the node's
+    /// configuration is computed from the snapshot instead of the product pack.
+    QString snapshot;
+    /// The ID of the node whose configuration, keystores and jars this node receives while it still
+    /// has only original files. The plan file calls this key "like".
+    QString templateNodeId;
+    QJsonObject unknownKeys;
 
-    /// Where this computer would read its files.
-    const QString &files() const { return snapshot.isEmpty() ? home : snapshot; }
-    /// "HOST:PORT", as lists of members have it.
+    /// Returns the path at which this computer looks for the node's files: the snapshot if the node
+    /// has one, otherwise the installation folder.
+    const QString &filesPath() const { return snapshot.isEmpty() ? home : snapshot; }
+    /// Returns the node's cluster address as "host:port", the form used in cluster member lists.
     QString endpoint() const { return ip + u':' + QString::number(port); }
     bool operator==(const NodePlan &) const = default;
 };
 
-/// One cluster, as the plan file describes it. Never holds a password. A half-filled plan is legal:
-/// validate() says what is wrong with it.
+/// Describes one cluster, as stored in a plan file. A plan never contains a password.
+///
+/// A plan may be incomplete or inconsistent; validate() reports its issues.
 struct ClusterPlan {
-    QString product; ///< id of a ProductProfile
+    QString product; ///< The ID of a ProductProfile, such as "wso2das-3.1.0".
     Pattern pattern = Pattern::FullyDistributed;
-    QString source; ///< the stock pack: a folder or a zip, absolute or relative to the plan file
-    QList<DatabaseConnection> connections{DatabaseConnection()}; ///< never empty
+    QString source; /// A free-form note for readers of the plan. It is not written to any
+                    /// configuration file.
+    QList<DatabaseConnection> connections{DatabaseConnection()};
     Databases databases;
     RegistryPlan registry;
     EventStorePlan eventStore;
@@ -231,39 +287,43 @@ struct ClusterPlan {
     SparkPlan spark;
     EventProcessorPlan eventProcessor;
     QList<NodePlan> nodes;
-    QJsonObject unknown;
+    QJsonObject unknownKeys;
 
     bool operator==(const ClusterPlan &) const = default;
 
-    /// The first connection, which holds whatever names no other.
+    /// Returns the first connection, which is the default for databases that name no connection.
     DatabaseConnection &connection() { return connections.first(); }
     const DatabaseConnection &connection() const { return connections.first(); }
-    /// That of a database.
+    /// Returns the connection that `database` names, or the first connection if none has that name.
     const DatabaseConnection &connectionOf(const Database &database) const;
-    /// The nodes that have `role`, in plan order.
+    /// Returns the nodes that have `role`, in plan order.
     QList<NodePlan> nodesWith(Role role) const;
-    /// nullptr if no node has that id.
+    /// Returns the node with the ID `id`, or nullptr if there is no such node.
     const NodePlan *node(QStringView id) const;
 };
 
-/// A heap size such as "4g" or "2048m" in megabytes; 0 if it has another form.
+/// Converts a Java heap size such as "4g" or "2048m" to megabytes. Returns 0 if the text is not a
+/// valid size or the result does not fit in an int.
 int megabytesOf(const QString &heapSize);
 
-/// Whether the plan is of a server without a cluster: one node, at 127.0.0.1 as in a stock pack.
+/// Returns true if the plan describes a single unclustered server: one node at 127.0.0.1, the
+/// address in the original files.
 bool isStandalone(const ClusterPlan &plan);
 
-/// The event processor of the first two receivers, never more, runs in HA mode (facts: event
-/// processing, two receivers).
+/// Returns true if the node runs the event processor in high-availability (HA) mode. Only the first
+/// two receivers do, and only if the plan has at least two (facts: event processing, two
+/// receivers).
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
-/// Whether a value of carbon.spark.master names a cluster elsewhere (facts: spark, master setting).
+/// Returns true if `master`, a value of carbon.spark.master, refers to an external Spark cluster
+/// (facts: spark, master setting).
 bool isExternalSpark(const QString &master);
 
-/// Whether a jar of that path or name is SVNKit as one OSGi bundle, not a plain jar of the public
-/// one.
+/// Returns true if the file name in `path` identifies SVNKit packaged as a single OSGi bundle,
+/// rather than one of the plain jars of the public SVNKit release.
 bool isSvnKitBundle(const QString &path);
 
-/// False where every node starts from its snapshot.
+/// Returns true if the plan needs a product pack: it has no nodes yet, or a node has no snapshot.
 bool needsPack(const ClusterPlan &plan);
 
 } // namespace das

@@ -12,94 +12,96 @@ namespace das {
 
 namespace {
 
-constexpr std::array kShared{
+constexpr std::array kSharedDatabases{
     SharedDatabase{.key = "users"_L1,
                    .member = &Databases::users,
-                   .usualName = "userdb"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Users and permissions"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the user store"),
+                   .defaultName = "userdb"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Users and permissions"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the user store"),
                    .purpose = "users and permissions of all nodes"_L1},
     SharedDatabase{.key = "registry"_L1,
                    .member = &Databases::registry,
-                   .usualName = "regdb"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Shared registry"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the mounted registry"),
+                   .defaultName = "regdb"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Shared registry"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the mounted registry"),
                    .purpose = "registry that all nodes mount"_L1},
     SharedDatabase{.key = "configRegistry"_L1,
                    .member = &Databases::configRegistry,
-                   .usualName = "configdb"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Shared configuration registry"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the mounted configuration registry"),
+                   .defaultName = "configdb"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Shared configuration registry"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the mounted configuration registry"),
                    .purpose = "configuration registry that all nodes mount"_L1,
-                   .source = "WSO2_CONFIG_REG"_L1,
+                   .datasourceName = "WSO2_CONFIG_REG"_L1,
                    .jndiName = "jdbc/WSO2_CONFIG_REG"_L1,
                    .presence = Presence::IfSet,
-                   .isNeeded = false},
+                   .isMandatory = false},
     SharedDatabase{.key = "metrics"_L1,
                    .member = &Databases::metrics,
-                   .usualName = "metrics"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Metrics"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the metrics"),
+                   .defaultName = "metrics"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Metrics"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the metrics"),
                    .purpose = "metrics of all nodes"_L1,
                    .tables = TableSource::MetricsScript,
-                   .file = "metrics-datasources.xml"_L1,
-                   .source = "WSO2_METRICS_DB"_L1,
+                   .datasourceFile = "metrics-datasources.xml"_L1,
+                   .datasourceName = "WSO2_METRICS_DB"_L1,
                    .jndiName = "jdbc/WSO2MetricsDB"_L1,
-                   .mayBeFile = true},
+                   .mayBeEmbedded = true},
     SharedDatabase{.key = "processedData"_L1,
                    .member = &Databases::processedData,
-                   .usualName = "analytics_processed_data_store"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Processed data"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the processed data"),
+                   .defaultName = "analytics_processed_data_store"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Processed data"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the processed data"),
                    .purpose = "processed data"_L1,
                    .tables = TableSource::Product,
-                   .file = "analytics-datasources.xml"_L1,
-                   .source = "WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB"_L1},
+                   .datasourceFile = "analytics-datasources.xml"_L1,
+                   .datasourceName = "WSO2_ANALYTICS_PROCESSED_DATA_STORE_DB"_L1},
     SharedDatabase{.key = "eventStore"_L1,
                    .member = &Databases::eventStore,
-                   .usualName = "analytics_event_store"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Events"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the event store"),
+                   .defaultName = "analytics_event_store"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Events"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the event store"),
                    .purpose = "events"_L1,
                    .tables = TableSource::Product,
-                   .file = "analytics-datasources.xml"_L1,
-                   .source = "WSO2_ANALYTICS_EVENT_STORE_DB"_L1,
+                   .datasourceFile = "analytics-datasources.xml"_L1,
+                   .datasourceName = "WSO2_ANALYTICS_EVENT_STORE_DB"_L1,
                    .presence = Presence::IfSet,
                    .holdsEvents = true},
-    // API Manager finds the statistics by that name (facts: clients, statistics).
+    // API Manager looks up the statistics datasource by this JNDI name (facts: clients,
+    // statistics).
     SharedDatabase{.key = "statistics"_L1,
                    .member = &Databases::statistics,
-                   .usualName = "statdb"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Statistics of API Manager"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the statistics of API Manager"),
+                   .defaultName = "statdb"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Statistics of API Manager"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the statistics of API Manager"),
                    .purpose = "statistics that API Manager reads"_L1,
                    .tables = TableSource::SparkScripts,
-                   .file = "stats-datasources.xml"_L1,
-                   .source = "WSO2AM_STATS_DB"_L1,
+                   .datasourceFile = "stats-datasources.xml"_L1,
+                   .datasourceName = "WSO2AM_STATS_DB"_L1,
                    .jndiName = "jdbc/WSO2AM_STATS_DB"_L1,
                    .presence = Presence::IfSet,
-                   .products = {"wso2am-analytics-"_L1}},
+                   .productPrefixes = {"wso2am-analytics-"_L1}},
     SharedDatabase{.key = "geolocation"_L1,
                    .member = &Databases::geolocation,
-                   .usualName = "geolocationdb"_L1,
-                   .holds = QT_TRANSLATE_NOOP("das", "Locations of IP addresses"),
-                   .owner = QT_TRANSLATE_NOOP("das", "the locations of IP addresses"),
+                   .defaultName = "geolocationdb"_L1,
+                   .title = QT_TRANSLATE_NOOP("das", "Locations of IP addresses"),
+                   .nameInMessages = QT_TRANSLATE_NOOP("das", "the locations of IP addresses"),
                    .purpose = "places of IP addresses"_L1,
                    .tables = TableSource::Manual,
-                   .file = "geolocation-datasources.xml"_L1,
-                   .source = "GEO_LOCATION_DATA"_L1,
+                   .datasourceFile = "geolocation-datasources.xml"_L1,
+                   .datasourceName = "GEO_LOCATION_DATA"_L1,
                    .jndiName = "jdbc/GEO_LOCATION_DATA"_L1,
                    .presence = Presence::IfSet,
-                   .isNeeded = false,
-                   .mayBeFile = true,
-                   .products = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
+                   .isMandatory = false,
+                   .mayBeEmbedded = true,
+                   .productPrefixes = {"wso2am-analytics-"_L1, "wso2is-analytics-"_L1}},
 };
 
-bool hasFirstAccount(const ClusterPlan &plan, const DatabaseConnection &connection)
+/// Returns true if `connection` has the same host, port and user as the plan's first connection.
+bool sharesLoginWithFirstConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     const DatabaseConnection &first = plan.connection();
-    const QString host = hostIn(connection);
-    return host == hostIn(first) && connection.port == first.port &&
+    const QString host = effectiveHost(connection);
+    return host == effectiveHost(first) && connection.port == first.port &&
            connection.user == first.user && (!host.isEmpty() || connection.url == first.url);
 }
 
@@ -107,26 +109,27 @@ bool hasFirstAccount(const ClusterPlan &plan, const DatabaseConnection &connecti
 
 std::span<const SharedDatabase> sharedDatabases()
 {
-    return kShared;
+    return kSharedDatabases;
 }
 
-bool SharedDatabase::isOf(const QString &product) const
+bool SharedDatabase::existsInProduct(const QString &product) const
 {
-    return products.front().isEmpty() ||
-           std::ranges::any_of(products, [&product](QLatin1StringView each) {
-               return !each.isEmpty() && product.startsWith(each);
+    return productPrefixes.front().isEmpty() ||
+           std::ranges::any_of(productPrefixes, [&product](QLatin1StringView prefix) {
+               return !prefix.isEmpty() && product.startsWith(prefix);
            });
 }
 
-bool SharedDatabase::counts(const ClusterPlan &plan) const
+bool SharedDatabase::isNeededBy(const ClusterPlan &plan) const
 {
     const Database &database = plan.databases.*member;
-    if (!isOf(plan.product) || (holdsEvents && plan.eventStore.kind != EventStoreKind::Database))
+    if (!existsInProduct(plan.product) ||
+        (holdsEvents && plan.eventStore.kind != EventStoreKind::Database))
         return false;
-    return !database.isEmbedded && (isNeeded || database != Database());
+    return !database.isEmbedded && (isMandatory || database != Database());
 }
 
-QString SharedDatabase::where() const
+QString SharedDatabase::nameKey() const
 {
     return u"databases/%1/name"_s.arg(key);
 }
@@ -141,23 +144,23 @@ QString connectionKey(QLatin1StringView value)
     return u"connections/*/"_s + value;
 }
 
-QString withStar(const ClusterPlan &plan, const QString &key)
+QString withConnectionWildcard(const ClusterPlan &plan, const QString &key)
 {
     const QString first = connectionKey(plan.connection(), {});
     return key.startsWith(first) ? connectionKey({}) + key.sliced(first.size()) : key;
 }
 
-Database ownDatabase(const ClusterPlan &plan, const NodePlan &node)
+Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node)
 {
-    Database own = plan.databases.local;
-    own.name = node.database;
+    Database database = plan.databases.local;
+    database.name = node.database;
     if (!node.databaseUser.isEmpty())
-        own.user = node.databaseUser;
+        database.user = node.databaseUser;
     if (!node.databaseSchema.isEmpty())
-        own.schema = node.databaseSchema;
+        database.schema = node.databaseSchema;
     if (!node.databaseUrl.isEmpty())
-        own.url = node.databaseUrl;
-    return own;
+        database.url = node.databaseUrl;
+    return database;
 }
 
 QString jdbcUrl(const ClusterPlan &plan, const Database &database)
@@ -172,33 +175,34 @@ QString jdbcUrl(const ClusterPlan &plan, const Database &database)
 
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node)
 {
-    return jdbcUrl(plan, ownDatabase(plan, node));
+    return jdbcUrl(plan, localRegistryDatabase(plan, node));
 }
 
-ClusterPlan onlyOn(const ClusterPlan &plan, const DatabaseConnection &connection)
+ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
-    ClusterPlan part = plan;
-    const auto isElsewhere = [&](const Database &database) {
+    ClusterPlan filtered = plan;
+    const auto isOnOtherServer = [&](const Database &database) {
         return plan.connectionOf(database).name != connection.name;
     };
-    for (const SharedDatabase &shared : kShared) {
-        if (isElsewhere(plan.databases.*shared.member))
-            part.databases.*shared.member = {.isEmbedded = true};
+    for (const SharedDatabase &shared : kSharedDatabases) {
+        if (isOnOtherServer(plan.databases.*shared.member))
+            filtered.databases.*shared.member = {.isEmbedded = true};
     }
-    const bool isUsual = !isElsewhere(plan.databases.local);
-    bool isAny = isUsual;
-    for (NodePlan &node : part.nodes) {
-        const bool isHere = node.databaseUrl.isEmpty()
-                                ? isUsual
-                                : isSameServer(serverAt(node.databaseUrl, connection), connection);
-        isAny |= isHere;
-        if (!isHere)
+    const bool isLocalDefaultOnServer = !isOnOtherServer(plan.databases.local);
+    bool hasLocalRegistryOnServer = isLocalDefaultOnServer;
+    for (NodePlan &node : filtered.nodes) {
+        const bool isOnThisServer =
+            node.databaseUrl.isEmpty()
+                ? isLocalDefaultOnServer
+                : isSameServer(connectionForUrl(node.databaseUrl, connection), connection);
+        hasLocalRegistryOnServer |= isOnThisServer;
+        if (!isOnThisServer)
             node.database.clear();
     }
-    if (!isAny)
-        part.databases.local = {.isEmbedded = true};
-    part.connections = {connection};
-    return part;
+    if (!hasLocalRegistryOnServer)
+        filtered.databases.local = {.isEmbedded = true};
+    filtered.connections = {connection};
+    return filtered;
 }
 
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection)
@@ -212,27 +216,27 @@ std::optional<QString> passwordOf(const ClusterPlan &plan, const Secrets &secret
                                   const DatabaseConnection &connection)
 {
     QString name = passwordName(plan, connection);
-    if (!secrets.contains(name) && hasFirstAccount(plan, connection))
+    if (!secrets.contains(name) && sharesLoginWithFirstConnection(plan, connection))
         name = kDatabasePasswordName;
     return secrets.contains(name) ? std::optional(secrets.value(name)) : std::nullopt;
 }
 
-Secrets secretsOn(const ClusterPlan &plan, const Secrets &secrets,
-                  const DatabaseConnection &connection)
+Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
+                             const DatabaseConnection &connection)
 {
-    Secrets part = secrets;
-    part.remove(kDatabasePasswordName);
+    Secrets filtered = secrets;
+    filtered.remove(kDatabasePasswordName);
     if (const std::optional<QString> password = passwordOf(plan, secrets, connection))
-        part.insert(kDatabasePasswordName, *password);
-    return part;
+        filtered.insert(kDatabasePasswordName, *password);
+    return filtered;
 }
 
 QStringList databasePasswordNames(const ClusterPlan &plan)
 {
     QStringList names{kDatabasePasswordName};
     for (const DatabaseConnection &connection : plan.connections) {
-        const bool isNamed = !connection.host.isEmpty() || !connection.url.isEmpty();
-        if (isNamed && !hasFirstAccount(plan, connection))
+        const bool hasServer = !connection.host.isEmpty() || !connection.url.isEmpty();
+        if (hasServer && !sharesLoginWithFirstConnection(plan, connection))
             names.append(passwordName(plan, connection));
     }
     return names;
@@ -249,21 +253,21 @@ QString databasePasswordName(const QString &purpose)
     return u"databases.%1.password"_s.arg(purpose);
 }
 
-QStringList accountPasswordNames(const ClusterPlan &plan)
+QStringList extraUserPasswordNames(const ClusterPlan &plan)
 {
     QStringList names;
-    for (const SharedDatabase &shared : kShared) {
+    for (const SharedDatabase &shared : kSharedDatabases) {
         const Database &database = plan.databases.*shared.member;
-        if (shared.counts(plan) && userOf(plan, database) != plan.connectionOf(database).user)
+        if (shared.isNeededBy(plan) && userOf(plan, database) != plan.connectionOf(database).user)
             names.append(databasePasswordName(shared.key));
     }
     return names;
 }
 
-QString nameOf(const ClusterPlan &plan, const Database &database)
+QString databaseNameOf(const ClusterPlan &plan, const Database &database)
 {
-    const bool isAccount = plan.connectionOf(database).type->isByAccount;
-    return database.name.isEmpty() && isAccount ? database.user : database.name;
+    const bool isNamedAfterUser = plan.connectionOf(database).type->usesUserAsDatabase;
+    return database.name.isEmpty() && isNamedAfterUser ? database.user : database.name;
 }
 
 QString userOf(const ClusterPlan &plan, const Database &database)
@@ -271,42 +275,43 @@ QString userOf(const ClusterPlan &plan, const Database &database)
     const DatabaseConnection &connection = plan.connectionOf(database);
     if (!database.user.isEmpty())
         return database.user;
-    return connection.type->isByAccount && !database.name.isEmpty() ? database.name
-                                                                    : connection.user;
+    return connection.type->usesUserAsDatabase && !database.name.isEmpty() ? database.name
+                                                                           : connection.user;
 }
 
 QString userOf(const ClusterPlan &plan, const NodePlan &node)
 {
-    return userOf(plan, ownDatabase(plan, node));
+    return userOf(plan, localRegistryDatabase(plan, node));
 }
 
-QString usualConfigPath(const QString &product)
+QString defaultConfigPath(const QString &product)
 {
     return product.contains("-analytics-"_L1) ? u"/_system/analytics_config"_s : QString();
 }
 
-QStringList sharedNames(const ClusterPlan &plan)
+QStringList sharedDatabaseNames(const ClusterPlan &plan)
 {
     QStringList names;
-    for (const SharedDatabase &shared : kShared)
+    for (const SharedDatabase &shared : kSharedDatabases)
         names.append((plan.databases.*shared.member).name);
     return names;
 }
 
-QString usualLocalName(const ClusterPlan &plan, qsizetype node)
+QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
 {
-    constexpr qsizetype kMaxLength = 60; // leaves room for a number
-    static const QRegularExpression notAllowed(u"[^A-Za-z0-9_]"_s);
-    const QString id = plan.nodes[node].id;
-    const QString own = id.trimmed().isEmpty() ? u"node"_s + QString::number(node + 1) : id;
-    const QString base = (u"das"_s + QString(own).remove(notAllowed)).left(kMaxLength);
-    QStringList taken = sharedNames(plan);
+    constexpr qsizetype kMaxLength = 60; // This limit leaves room for a numeric suffix.
+    static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9_]"_s);
+    const QString id = plan.nodes[nodeIndex].id;
+    const QString nodeName =
+        id.trimmed().isEmpty() ? u"node"_s + QString::number(nodeIndex + 1) : id;
+    const QString base = (u"das"_s + QString(nodeName).remove(invalidCharacters)).left(kMaxLength);
+    QStringList usedNames = sharedDatabaseNames(plan);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
-        if (i != node)
-            taken.append(plan.nodes[i].database);
+        if (i != nodeIndex)
+            usedNames.append(plan.nodes[i].database);
     }
     QString name = base;
-    for (int number = 2; taken.contains(name); ++number)
+    for (int number = 2; usedNames.contains(name); ++number)
         name = base + u'_' + QString::number(number);
     return name;
 }

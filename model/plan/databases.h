@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// The catalog of the cluster's databases, and functions that derive JDBC URLs, database users and
+/// password names from a plan. Profiles, validation rules, SQL scripts, connection tests and the
+/// wizard all use these functions, so that they agree on where each database is.
 #include "plan/clusterplan.h"
 #include "plan/secrets.h"
 
@@ -7,106 +11,137 @@
 
 namespace das {
 
-/// The purpose that is no shared database: each node's own registry.
+/// The purpose key of the local registry, the only database that the nodes do not share.
 inline const QString kLocalKey = u"local"_s;
-/// What the nodes mount of the shared registry (facts: registry, shared registry).
+/// The registry paths at which every node mounts the shared registry
+/// (facts: registry, shared registry).
 inline const QString kGovernanceMount = u"/_system/governance"_s;
 inline const QString kConfigMount = u"/_system/config"_s;
 
-/// Where the tables of a database come from (facts: databases, tables).
+/// Specifies how the tables of a database are created (facts: databases, tables).
 enum class TableSource : quint8 {
-    ServerScript,  ///< dbscripts/ of the server
-    MetricsScript, ///< dbscripts/metrics/
-    Product,       ///< the server makes them itself
-    SparkScripts,  ///< those of the pack, minutes after the start (facts: clients, statistics)
-    Manual,        ///< they are loaded by hand, with their rows
+    ServerScript,  ///< An SQL script in the server's dbscripts/ folder creates the tables.
+    MetricsScript, ///< An SQL script in dbscripts/metrics/ creates the tables.
+    Product,       ///< The running server creates the tables automatically.
+    /// The product's Spark scripts create the tables a few minutes after the server starts
+    /// (facts: clients, statistics).
+    SparkScripts,
+    Manual, ///< The administrator loads the tables and their rows manually.
 };
 
-/// Whether a key has to stand in the plan file.
+/// Specifies whether a key must be present in the plan file.
 enum class Presence : quint8 {
     Required,
     Optional,
-    IfSet,       ///< optional, and not written with its default value
-    OfFirstKind, ///< required where the `kind` of its part has the first word: HBase, Subversion
+    IfSet, ///< The key is optional, and is written only if its value differs from the default.
+    /// The key is required only if the "kind" key of the same JSON object has the first of its
+    /// allowed values: "hbase" for the event store, "svn" for the deployment synchronizer.
+    RequiredForFirstKind,
 };
 
-/// A database that all nodes share. A new one is a member of Databases and a row of
-/// sharedDatabases(); home/home.cpp tells where a home names it.
+/// Describes a database that all nodes share.
+///
+/// To add a shared database, add a member to Databases and a row to sharedDatabases(). Then extend
+/// home/home.cpp, which finds the database's datasource in an installation folder.
 struct SharedDatabase {
-    QLatin1StringView key; ///< in the plan file, and of the facts about it: "registry"
+    /// The purpose key, such as "registry". It identifies the database in the plan file and in the
+    /// placeholders of profiles.
+    QLatin1StringView key;
     Database Databases::*member;
-    QLatin1StringView usualName; ///< as the guides have it: "regdb"
-    const char *holds;           ///< "Shared registry", to be translated
-    const char *owner;           ///< "the mounted registry", to be translated
-    QLatin1StringView purpose;   ///< "registry that all nodes mount", for files
+    /// The database name that WSO2's guides use, such as "regdb".
+    QLatin1StringView defaultName;
+    /// The untranslated title for the user interface, such as "Shared registry".
+    const char *title;
+    /// The untranslated name for use inside a message, such as "the mounted registry".
+    const char *nameInMessages;
+    /// An English description for generated files, such as "registry that all nodes mount".
+    QLatin1StringView purpose;
     TableSource tables = TableSource::ServerScript;
-    QLatin1StringView file{"master-datasources.xml"}; ///< where profiles edit its datasource
-    /// Its datasource in a stock pack, or in what is added to one; empty where versions differ.
-    QLatin1StringView source = {};
+    /// The name of the file in which the profiles edit the database's datasource.
+    QLatin1StringView datasourceFile{"master-datasources.xml"};
+    /// The default name of the datasource. Empty if the name depends on the product version.
+    QLatin1StringView datasourceName = {};
     QLatin1StringView jndiName = {};
     Presence presence = Presence::Required;
-    bool isNeeded = true;     ///< else it counts only where the plan says something of it
-    bool holdsEvents = false; ///< it counts only where the events are in a database
-    bool mayBeFile = false;   ///< each node may have it in a file of its own
-    /// How the ids of the products begin that have it; none: all do.
-    std::array<QLatin1StringView, 2> products = {};
+    /// False for an optional database, which is used only if the plan configures it.
+    bool isMandatory = true;
+    /// True for the event store database, which is used only with EventStoreKind::Database.
+    bool holdsEvents = false;
+    /// True if each node of a cluster may keep this database in its own embedded H2 file.
+    bool mayBeEmbedded = false;
+    /// The ID prefixes of the products that have this database. Empty if all products have it.
+    std::array<QLatin1StringView, 2> productPrefixes = {};
 
-    bool isOf(const QString &product) const;
-    /// Whether the plan needs it on a server.
-    bool counts(const ClusterPlan &plan) const;
-    /// The key of its name in the plan file.
-    QString where() const;
+    /// Returns true if the product with the ID `product` has this database.
+    bool existsInProduct(const QString &product) const;
+    /// Returns true if `plan` needs this database on a database server.
+    bool isNeededBy(const ClusterPlan &plan) const;
+    /// Returns the plan key of the database's name, such as "databases/registry/name".
+    QString nameKey() const;
 };
+/// Returns the descriptions of all shared databases, in the order of the plan file.
 std::span<const SharedDatabase> sharedDatabases();
 
-/// The key of a connection's value: "connections/main/port".
+/// Returns the plan key of one setting of `connection`, such as "connections/main/port".
 QString connectionKey(const DatabaseConnection &connection, QLatin1StringView value);
-/// The same of the first connection, whatever it is called: "connections/*/port".
+/// Returns the plan key of one setting of the first connection, with a wildcard in place of the
+/// connection's name: "connections/*/port".
 QString connectionKey(QLatin1StringView value);
-/// `key` as connectionKey() has it for the first connection.
-QString withStar(const ClusterPlan &plan, const QString &key);
+/// Returns `key` with the name of the first connection replaced by the wildcard "*". Returns any
+/// other key unchanged.
+QString withConnectionWildcard(const ClusterPlan &plan, const QString &key);
 
-/// A node's own database, as it is opened.
-Database ownDatabase(const ClusterPlan &plan, const NodePlan &node);
-/// The JDBC URL of a database: of a shared one, or of a node's own.
+/// Returns the database of the node's local registry: Databases::local combined with the node's
+/// database name and overrides.
+Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
+/// Returns the JDBC URL of `database`. The database's own URL takes precedence over its connection.
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
+/// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
-/// The plan as one of its servers sees it: that connection, and what lies on it.
-ClusterPlan onlyOn(const ClusterPlan &plan, const DatabaseConnection &connection);
-/// The name of the password of a connection's account (secrets.h).
+/// Returns a copy of the plan that contains only `connection` and the databases on its server.
+/// Databases on other servers are marked as embedded, or their names are cleared.
+ClusterPlan planForConnection(const ClusterPlan &plan, const DatabaseConnection &connection);
+/// Returns the name under which Secrets stores the password of the connection's database user.
 QString passwordName(const ClusterPlan &plan, const DatabaseConnection &connection);
-/// The password of a connection's account. Connections of one account need it only once.
+/// Returns the password of the connection's database user, or std::nullopt if `secrets` lacks it.
+/// A connection with the same server and user as the first connection falls back to its password.
 std::optional<QString> passwordOf(const ClusterPlan &plan, const Secrets &secrets,
                                   const DatabaseConnection &connection);
-/// The passwords as onlyOn() gives the plan: its account is the first connection's there.
-Secrets secretsOn(const ClusterPlan &plan, const Secrets &secrets,
-                  const DatabaseConnection &connection);
-/// The passwords that are needed for the connections of the plan, by their names.
+/// Returns `secrets` adapted to the result of planForConnection(): the password of `connection` is
+/// stored under the name of the first connection's password.
+Secrets secretsForConnection(const ClusterPlan &plan, const Secrets &secrets,
+                             const DatabaseConnection &connection);
+/// Returns the names of the passwords that the plan's connections require.
 QStringList databasePasswordNames(const ClusterPlan &plan);
-/// The name of the password of an account that only this purpose has: "databases.users.password".
+/// Returns the password name for a database that has its own database user, such as
+/// "databases.users.password". `purpose` is a SharedDatabase::key or kLocalKey.
 QString databasePasswordName(const QString &purpose);
-/// Those of the accounts that the shared databases have beside their connection's. One that is not
-/// given is that of the connection.
-QStringList accountPasswordNames(const ClusterPlan &plan);
-/// The key that the password of that name belongs to: "connections/*/password".
+/// Returns the password names of the shared databases whose user differs from their connection's
+/// user. These passwords are optional; the fallback is the connection's password.
+QStringList extraUserPasswordNames(const ClusterPlan &plan);
+/// Returns the plan key under which a password is reported, such as "connections/*/password".
 QString passwordKey(const QString &passwordName);
-/// What its server calls it: where a database is an account, that.
-QString nameOf(const ClusterPlan &plan, const Database &database);
-/// The account that opens it.
+/// Returns the name of the database on its server. On Oracle, where each database is a user, the
+/// name defaults to the user name.
+QString databaseNameOf(const ClusterPlan &plan, const Database &database);
+/// Returns the database user for `database`: its own user if set, otherwise the connection's user.
+/// On Oracle, the database name takes precedence over the connection's user.
 QString userOf(const ClusterPlan &plan, const Database &database);
-/// The account that opens a node's own.
+/// Returns the database user for the node's local registry.
 QString userOf(const ClusterPlan &plan, const NodePlan &node);
 
-/// Where new plans put /_system/config in the mounted registry; empty: at that path. API Manager,
-/// Identity Server and ESB have one too, which must be another where they share that database
-/// (facts: registry, config registry).
-QString usualConfigPath(const QString &product);
+/// Returns the path in the shared registry to which new plans map /_system/config, or an empty
+/// string if the product keeps that path.
+///
+/// API Manager, Identity Server and ESB have their own /_system/config. Their analytics servers
+/// need a different path if they share the registry database (facts: registry, config registry).
+QString defaultConfigPath(const QString &product);
 
-/// The names of all shared databases, also of those that do not count.
-QStringList sharedNames(const ClusterPlan &plan);
+/// Returns the database name for each entry of sharedDatabases(), including unused databases.
+QStringList sharedDatabaseNames(const ClusterPlan &plan);
 
-/// "das" and the node's id, as the guides call its own database; a number follows where another
-/// database has that name.
-QString usualLocalName(const ClusterPlan &plan, qsizetype node);
+/// Suggests a database name for the local registry of the node at `nodeIndex`: "das" plus the node
+/// ID, as in WSO2's guides. Appends a number if another database already has that name.
+QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex);
 
 } // namespace das

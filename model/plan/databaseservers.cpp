@@ -9,119 +9,131 @@ namespace das {
 
 namespace {
 
-/// A database that has a URL of its own.
-struct OwnUrl {
+/// A database that overrides its connection with its own JDBC URL.
+struct DatabaseWithUrl {
     QString purpose;
     Database database;
 };
 
-/// The plan of withServersOfUrls().
-struct AllServers {
+/// A plan with an added connection for each server that appears only in a JDBC URL.
+struct ExpandedPlan {
     ClusterPlan plan;
-    QList<OwnUrl>
-        firsts; ///< for each connection that was added, the database that named its server
+    /// For each added connection, the first database whose URL refers to that server.
+    QList<DatabaseWithUrl> originDatabases;
 
-    /// The connection that leads to the server of a URL, which is added where there is none.
-    QString connectionTo(const QString &url, QString name, const OwnUrl &named,
-                         const DatabaseConnection &usual)
+    /// Returns the name of the connection to the server in `url`. If the plan has none, adds one
+    /// that is based on `baseConnection` and called `name`, with a suffix if that name is taken.
+    QString findOrAddConnection(const QString &url, QString name,
+                                const DatabaseWithUrl &urlDatabase,
+                                const DatabaseConnection &baseConnection)
     {
-        DatabaseConnection server = serverAt(url, usual);
-        const auto known = std::ranges::find_if(
-            plan.connections, [&server](const auto &each) { return isSameServer(each, server); });
-        if (known != plan.connections.end())
-            return known->name;
-        // A connection that only gives its user to URLs is no further server.
-        const auto own = std::ranges::find(plan.connections, usual.name, &DatabaseConnection::name);
-        if (own->host.isEmpty() && own->url.isEmpty())
-            return (*own = server).name;
+        DatabaseConnection server = connectionForUrl(url, baseConnection);
+        const auto existing =
+            std::ranges::find_if(plan.connections, [&server](const auto &candidate) {
+                return isSameServer(candidate, server);
+            });
+        if (existing != plan.connections.end())
+            return existing->name;
+        // A connection without host or URL only supplies the user. Fill it in instead of adding
+        // one.
+        const auto baseEntry =
+            std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
+        if (baseEntry->host.isEmpty() && baseEntry->url.isEmpty())
+            return (*baseEntry = server).name;
         while (std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
                plan.connections.end())
             name += "-url"_L1;
         server.name = name;
         plan.connections.append(server);
-        firsts.append(named);
+        originDatabases.append(urlDatabase);
         return name;
     }
 };
 
-/// The database that a URL names; `otherwise` where nobody knows.
-QString databaseIn(const QString &url, const QString &otherwise)
+/// Returns the database name in `url`, or `fallback` if the URL has no recognizable name.
+QString databaseNameInUrl(const QString &url, const QString &fallback)
 {
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    const QString name = parts ? parts->database : readWholeUrl(url).value_or(WholeUrl()).database;
-    return name.isEmpty() ? otherwise : name;
+    const QString name =
+        parts ? parts->database : readUrlTemplate(url).value_or(UrlTemplate()).database;
+    return name.isEmpty() ? fallback : name;
 }
 
-AllServers allServers(const ClusterPlan &plan)
+ExpandedPlan expandUrlServers(const ClusterPlan &plan)
 {
-    AllServers all{plan, {}};
-    for (DatabaseConnection &connection : all.plan.connections) {
+    ExpandedPlan expanded{plan, {}};
+    for (DatabaseConnection &connection : expanded.plan.connections) {
         if (!connection.url.isEmpty())
-            connection = serverAt(connection.url, connection);
+            connection = connectionForUrl(connection.url, connection);
     }
     for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &own = plan.databases.*shared.member;
-        if (own.url.isEmpty() || !shared.counts(plan))
+        const Database &original = plan.databases.*shared.member;
+        if (original.url.isEmpty() || !shared.isNeededBy(plan))
             continue;
-        const QString url = jdbcUrl(plan, own);
-        Database &database = all.plan.databases.*shared.member;
-        database.user = userOf(plan, own);
-        database.connection =
-            all.connectionTo(url, shared.key, {shared.key, own}, plan.connectionOf(own));
-        database.name = databaseIn(url, own.name);
+        const QString url = jdbcUrl(plan, original);
+        Database &database = expanded.plan.databases.*shared.member;
+        database.user = userOf(plan, original);
+        database.connection = expanded.findOrAddConnection(url, shared.key, {shared.key, original},
+                                                           plan.connectionOf(original));
+        database.name = databaseNameInUrl(url, original.name);
         database.url.clear();
     }
     const Database &local = plan.databases.local;
-    all.plan.databases.local.url.clear();
+    expanded.plan.databases.local.url.clear();
     for (qsizetype i = 0; i < plan.nodes.size() && !local.isEmbedded; ++i) {
         const NodePlan &node = plan.nodes[i];
         if (node.databaseUrl.isEmpty() && local.url.isEmpty())
             continue;
         const QString url = jdbcUrl(plan, node);
-        all.connectionTo(url, u"local-"_s + node.id, {u"local"_s, ownDatabase(plan, node)},
-                         plan.connectionOf(local));
-        all.plan.nodes[i].databaseUrl = url;
-        all.plan.nodes[i].database = databaseIn(url, node.database);
+        expanded.findOrAddConnection(url, u"local-"_s + node.id,
+                                     {u"local"_s, localRegistryDatabase(plan, node)},
+                                     plan.connectionOf(local));
+        expanded.plan.nodes[i].databaseUrl = url;
+        expanded.plan.nodes[i].database = databaseNameInUrl(url, node.database);
     }
-    return all;
+    return expanded;
 }
 
-/// Lets a server that only a URL names be opened as that database is.
-void takeUser(const ClusterPlan &plan, const OwnUrl &named, DatabaseServer &server)
+/// Sets the user and password of a server that appears only in a URL to those of `urlDatabase`.
+void assignUrlCredentials(const ClusterPlan &plan, const DatabaseWithUrl &urlDatabase,
+                          DatabaseServer &server)
 {
-    const DatabaseConnection &usual = plan.connectionOf(named.database);
-    const QString user = server.plan.connection().user = userOf(plan, named.database);
-    server.secrets = secretsOn(plan, server.secrets, usual);
-    if (const QString own = databasePasswordName(named.purpose); server.secrets.contains(own))
-        server.secrets.insert(kDatabasePasswordName, server.secrets.value(own));
-    else if (user != usual.user)
+    const DatabaseConnection &baseConnection = plan.connectionOf(urlDatabase.database);
+    const QString user = server.plan.connection().user = userOf(plan, urlDatabase.database);
+    server.secrets = secretsForConnection(plan, server.secrets, baseConnection);
+    if (const QString ownPasswordName = databasePasswordName(urlDatabase.purpose);
+        server.secrets.contains(ownPasswordName))
+        server.secrets.insert(kDatabasePasswordName, server.secrets.value(ownPasswordName));
+    else if (user != baseConnection.user)
         server.secrets.remove(kDatabasePasswordName);
 }
 
 } // namespace
 
-ClusterPlan withServersOfUrls(const ClusterPlan &plan)
+ClusterPlan withConnectionsForUrls(const ClusterPlan &plan)
 {
-    return allServers(plan).plan;
+    return expandUrlServers(plan).plan;
 }
 
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets)
 {
-    auto [all, firsts] = allServers(plan);
-    for (const SharedDatabase &shared : sharedDatabases()) // as the nodes open them
-        (all.databases.*shared.member).url = (plan.databases.*shared.member).url;
+    auto [expanded, originDatabases] = expandUrlServers(plan);
+    // Restore the original JDBC URLs, because those are the URLs that the nodes connect to.
+    for (const SharedDatabase &shared : sharedDatabases())
+        (expanded.databases.*shared.member).url = (plan.databases.*shared.member).url;
     QList<DatabaseServer> servers;
-    for (qsizetype i = 0; i < all.connections.size(); ++i) {
-        DatabaseConnection connection = all.connections.at(i);
+    for (qsizetype i = 0; i < expanded.connections.size(); ++i) {
+        DatabaseConnection connection = expanded.connections.at(i);
         if (const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url))
             connection.urlOptions = parts->options;
         if (i < plan.connections.size() && !plan.connections[i].url.isEmpty())
             connection.type = plan.connections[i].type;
-        servers.append({onlyOn(all, connection), secrets});
+        servers.append({planForConnection(expanded, connection), secrets});
         if (i < plan.connections.size())
-            servers.last().secrets = secretsOn(plan, secrets, plan.connections[i]);
+            servers.last().secrets = secretsForConnection(plan, secrets, plan.connections[i]);
         else
-            takeUser(plan, firsts[i - plan.connections.size()], servers.last());
+            assignUrlCredentials(plan, originDatabases[i - plan.connections.size()],
+                                 servers.last());
     }
     return servers;
 }
@@ -131,7 +143,7 @@ QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &con
     QString scheme;
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
-        if (!shared.counts(plan) || plan.connectionOf(database).name != connection.name)
+        if (!shared.isNeededBy(plan) || plan.connectionOf(database).name != connection.name)
             continue;
         scheme = jdbcUrl(plan, database).section(u':', 0, 1);
         if (scheme != "jdbc:db2"_L1 && scheme != "jdbc:h2"_L1)
@@ -149,29 +161,29 @@ QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connectio
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection)
 {
     return unsupportedScheme(plan, connection).isEmpty()
-               ? QString(connection.type->driver)
+               ? QString(connection.type->driverName)
                : serverTitle(plan, connection) + " JDBC"_L1;
 }
 
-QList<DatabaseConnection> withoutDriver(const ClusterPlan &plan)
+QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan)
 {
-    QStringList served;
+    QStringList coveredTypes;
     for (const DatabaseConnection &connection : plan.connections) {
         if (!connection.driverJar.isEmpty())
-            served.append(connection.type->name);
+            coveredTypes.append(connection.type->name);
     }
     QList<DatabaseConnection> connections;
     for (const DatabaseConnection &connection : plan.connections) {
-        if (served.contains(connection.type->name) ||
+        if (coveredTypes.contains(connection.type->name) ||
             !unsupportedScheme(plan, connection).isEmpty())
             continue;
-        served.append(connection.type->name);
+        coveredTypes.append(connection.type->name);
         connections.append(connection);
     }
     return connections;
 }
 
-QString placeOf(const DatabaseConnection &connection)
+QString serverLocation(const DatabaseConnection &connection)
 {
     return connection.host.isEmpty() && !connection.url.isEmpty()
                ? connection.url

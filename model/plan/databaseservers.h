@@ -5,34 +5,41 @@
 
 namespace das {
 
-/// The plan as people read it who keep its servers: each that only a URL names is a connection too,
-/// and each connection says the host of its URL. Configurations are made of the plan itself.
-ClusterPlan withServersOfUrls(const ClusterPlan &plan);
+/// Returns a copy of the plan in which every database server has a connection, including servers
+/// that appear only in a JDBC URL. The host of each connection is filled in from its URL.
+///
+/// Use the result to describe the servers to users, not to generate configuration files.
+ClusterPlan withConnectionsForUrls(const ClusterPlan &plan);
 
-/// The plan and the passwords as one database server sees them: its connection is the only one.
+/// The part of a plan and its passwords that concerns one database server. The plan has exactly one
+/// connection.
 struct DatabaseServer {
     ClusterPlan plan;
     Secrets secrets;
 };
 
-/// Every server that the plan names, by a connection or by the URL of a database. One that only a
-/// URL names gets the password that the nodes send to it, and no other.
+/// Returns every database server that the plan refers to in a connection or a JDBC URL. A server
+/// that appears only in a URL is assigned only the database password that the nodes would send to
+/// it.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
-/// "jdbc:db2" or "jdbc:h2" where a connection has only such URLs, which the products support and
-/// this program does not; else empty.
+/// Returns "jdbc:db2" or "jdbc:h2" if all shared databases of the connection have such URLs, or an
+/// empty string otherwise. The WSO2 products support these databases, but DAS Setup does not.
 QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// "PostgreSQL", or "DB2" and "H2" for an unsupportedScheme().
+/// Returns the display name of the connection's server type, such as "PostgreSQL". Returns "DB2" or
+/// "H2" if the connection has an unsupportedScheme().
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// "PostgreSQL JDBC", or "DB2 JDBC" for an unsupportedScheme().
+/// Returns the display name of the connection's JDBC driver, such as "PostgreSQL JDBC" or "DB2
+/// JDBC".
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// The first connection of each supported kind of server for which the plan has no driver.
-QList<DatabaseConnection> withoutDriver(const ClusterPlan &plan);
+/// Returns the first connection of each supported server type for which the plan has no driver jar.
+QList<DatabaseConnection> connectionsWithoutDriver(const ClusterPlan &plan);
 
-/// "db1, port 3306", or the URL where that names no host.
-QString placeOf(const DatabaseConnection &connection);
+/// Returns the server's location for display, such as "db1, port 3306". Returns the JDBC URL if the
+/// connection has a URL but no host.
+QString serverLocation(const DatabaseConnection &connection);
 
 } // namespace das

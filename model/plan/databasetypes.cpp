@@ -13,62 +13,66 @@ namespace das {
 
 namespace {
 
-QString mySqlClient(const DatabaseConnection &connection, const QString &database,
-                    const QString &script, bool isRelaxed)
+QString mySqlClientCommand(const DatabaseConnection &connection, const QString &database,
+                           const QString &script, bool allowsZeroDates)
 {
     const DatabaseHost host = hostsOf(connection).first();
     return u"mysql %1-h %2 -P %3 -u %4 -p %5< %6\n"_s.arg(
-        isRelaxed ? u"--init-command=\"SET SESSION sql_mode=''\" "_s : QString(),
+        allowsZeroDates ? u"--init-command=\"SET SESSION sql_mode=''\" "_s : QString(),
         shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
         database.isEmpty() ? QString() : shellQuoted(database) + u' ', script);
 }
 
-/// As the server reads it, which takes an option without quotes.
-QString schemaIn(const DatabaseConnection &connection)
+/// Returns the PostgreSQL schema from the connection's URL parameters, or an empty string. The name
+/// is in lower case because the server folds unquoted identifiers.
+QString postgreSqlSchemaOf(const DatabaseConnection &connection)
 {
-    const std::optional<DatabaseUrl> parts = readJdbcUrl(slashUrl(connection, {}));
+    const std::optional<DatabaseUrl> parts = readJdbcUrl(buildStandardUrl(connection, {}));
     return parts ? parts->schema.toLower() : QString();
 }
 
-QString postgreSqlClient(const DatabaseConnection &connection, const QString &database,
-                         const QString &script, bool /*isRelaxed*/)
+QString postgreSqlClientCommand(const DatabaseConnection &connection, const QString &database,
+                                const QString &script, bool /*allowsZeroDates*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
-    const QString schema = database.isEmpty() ? QString() : schemaIn(connection);
-    const QString path =
+    const QString schema = database.isEmpty() ? QString() : postgreSqlSchemaOf(connection);
+    const QString searchPathPrefix =
         schema.isEmpty() ? QString() : u"PGOPTIONS='-c search_path=%1' "_s.arg(schema);
-    return path + u"psql -h %1 -p %2 -U %3 -d %4 -v ON_ERROR_STOP=1 -f %5\n"_s.arg(
-                      shellQuoted(host.name), QString::number(host.port),
-                      shellQuoted(connection.user),
-                      shellQuoted(database.isEmpty() ? u"postgres"_s : database), script);
+    return searchPathPrefix +
+           u"psql -h %1 -p %2 -U %3 -d %4 -v ON_ERROR_STOP=1 -f %5\n"_s.arg(
+               shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
+               shellQuoted(database.isEmpty() ? u"postgres"_s : database), script);
 }
 
-/// The scripts end their statements with a slash, which only this client takes.
-QString oracleClient(const DatabaseConnection &connection, const QString &account,
-                     const QString &script, bool /*isRelaxed*/)
+/// Returns an SQL*Plus command. The Oracle scripts end their statements with a slash, which
+/// requires this client.
+QString oracleClientCommand(const DatabaseConnection &connection, const QString &user,
+                            const QString &script, bool /*allowsZeroDates*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
-    // It takes what the driver takes: a name of tnsnames.ora, or a description.
-    const QString place = service.isEmpty() && !connection.url.isEmpty()
-                              ? connection.url.section(u'@', 1)
-                              : u"//%1:%2/%3"_s.arg(host.name, QString::number(host.port), service);
+    // SQL*Plus accepts the same targets as the JDBC driver: a tnsnames.ora alias or a descriptor.
+    const QString connectTarget =
+        service.isEmpty() && !connection.url.isEmpty()
+            ? connection.url.section(u'@', 1)
+            : u"//%1:%2/%3"_s.arg(host.name, QString::number(host.port), service);
     return u"sqlplus %1 @%2\n"_s.arg(
-        shellQuoted((account.isEmpty() ? u"system"_s : account) + u'@' + place), script);
+        shellQuoted((user.isEmpty() ? u"system"_s : user) + u'@' + connectTarget), script);
 }
 
-QString sqlServerClient(const DatabaseConnection &connection, const QString &database,
-                        const QString &script, bool /*isRelaxed*/)
+QString sqlServerClientCommand(const DatabaseConnection &connection, const QString &database,
+                               const QString &script, bool /*allowsZeroDates*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
-    const QString where = connection.instance.isEmpty() ? u',' + QString::number(host.port)
-                                                        : u'\\' + connection.instance;
+    const QString portOrInstance = connection.instance.isEmpty() ? u',' + QString::number(host.port)
+                                                                 : u'\\' + connection.instance;
     return u"sqlcmd -b -S %1 -U %2 -d %3 -i %4\n"_s.arg(
-        shellQuoted(host.name + where), shellQuoted(connection.user),
+        shellQuoted(host.name + portOrInstance), shellQuoted(connection.user),
         shellQuoted(database.isEmpty() ? u"master"_s : database), script);
 }
 
-QString createOnMySql(const DatabaseConnection &connection, const QString &database, bool isLatin1)
+QString mySqlCreationSql(const DatabaseConnection &connection, const QString &database,
+                         bool isLatin1)
 {
     return u"CREATE DATABASE IF NOT EXISTS %1%2;\n"_s.arg(
         quotedIdentifier(*connection.type, database),
@@ -76,45 +80,47 @@ QString createOnMySql(const DatabaseConnection &connection, const QString &datab
                  : u" /*!50700 CHARACTER SET utf8 */ /*M!100200 CHARACTER SET utf8 */"_s);
 }
 
-/// A name as a text in a statement.
-QString quotedText(const QString &name)
+/// Returns `name` quoted and escaped as an SQL string literal.
+QString quotedSqlString(const QString &name)
 {
     return u'\'' + QString(name).replace(u'\'', u"''"_s) + u'\'';
 }
 
-QString createOnPostgreSql(const DatabaseConnection &connection, const QString &database,
-                           bool /*isLatin1*/)
+QString postgreSqlCreationSql(const DatabaseConnection &connection, const QString &database,
+                              bool /*isLatin1*/)
 {
     const QString statement =
         u"CREATE DATABASE %1 OWNER %2"_s.arg(quotedIdentifier(*connection.type, database),
                                              quotedIdentifier(*connection.type, connection.user));
     QString sql =
         u"SELECT %1 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = %2)\\gexec\n"_s.arg(
-            quotedText(statement), quotedText(database));
-    if (const QString schema = schemaIn(connection); !schema.isEmpty())
+            quotedSqlString(statement), quotedSqlString(database));
+    if (const QString schema = postgreSqlSchemaOf(connection); !schema.isEmpty())
         sql += u"\\connect %1\nCREATE SCHEMA IF NOT EXISTS %2 AUTHORIZATION %3;\n"_s.arg(
             quotedIdentifier(*connection.type, database), schema,
             quotedIdentifier(*connection.type, connection.user));
     return sql;
 }
 
-/// Who signs in is looked for in capital letters, as is a name without quotes.
-QString createOnOracle(const DatabaseConnection &connection, const QString &account,
-                       bool /*isLatin1*/)
+/// Returns the SQL*Plus statements that create an Oracle user. A name that needs quotes is
+/// converted to upper case, because Oracle looks up user names in upper case at sign-in.
+QString oracleCreationSql(const DatabaseConnection &connection, const QString &user,
+                          bool /*isLatin1*/)
 {
-    static const QRegularExpression plain(u"\\A[A-Za-z][A-Za-z0-9_$#]*\\z"_s);
-    const QString name = plain.match(account).hasMatch()
-                             ? account
-                             : quotedIdentifier(*connection.type, account.toUpper());
+    static const QRegularExpression unquotedIdentifier(u"\\A[A-Za-z][A-Za-z0-9_$#]*\\z"_s);
+    const QString name = unquotedIdentifier.match(user).hasMatch()
+                             ? user
+                             : quotedIdentifier(*connection.type, user.toUpper());
     return u"ACCEPT das_password CHAR PROMPT 'Password of %1: ' HIDE\n"
            "CREATE USER %2 IDENTIFIED BY \"&das_password\" QUOTA UNLIMITED ON USERS;\n"
            "GRANT CREATE SESSION, CREATE TABLE, CREATE SEQUENCE, CREATE TRIGGER TO %2;\n"_s.arg(
-               QString(account).remove(u'\''), name);
+               QString(user).remove(u'\''), name);
 }
 
-/// The products read while others write, which snapshots allow without locks.
-QString createOnSqlServer(const DatabaseConnection &connection, const QString &database,
-                          bool /*isLatin1*/)
+/// Returns the statements that create a SQL Server database. They enable snapshot isolation, so
+/// that the nodes can read without locks while other nodes write.
+QString sqlServerCreationSql(const DatabaseConnection &connection, const QString &database,
+                             bool /*isLatin1*/)
 {
     const QString name = quotedIdentifier(*connection.type, database);
     const QString user = quotedIdentifier(*connection.type, connection.user);
@@ -122,11 +128,11 @@ QString createOnSqlServer(const DatabaseConnection &connection, const QString &d
            "ALTER DATABASE %2 SET ALLOW_SNAPSHOT_ISOLATION ON;\n"
            "ALTER DATABASE %2 SET READ_COMMITTED_SNAPSHOT ON WITH ROLLBACK IMMEDIATE;\nGO\n"
            "USE %2;\nIF USER_ID(%3) IS NULL CREATE USER %4 FOR LOGIN %4;\n"
-           "ALTER ROLE db_owner ADD MEMBER %4;\nGO\n"_s.arg(quotedText(database), name,
-                                                            quotedText(connection.user), user);
+           "ALTER ROLE db_owner ADD MEMBER %4;\nGO\n"_s.arg(quotedSqlString(database), name,
+                                                            quotedSqlString(connection.user), user);
 }
 
-constexpr StrictModeWorkaround kStrictMySql{
+constexpr StrictModeWorkaround kMySqlStrictMode{
     "dbscripts/mysql5.7.sql"_L1,
     QT_TRANSLATE_NOOP("das", "MySQL 5.7 or newer"),
     QT_TRANSLATE_NOOP("das", "MySQL 5.6"),
@@ -135,10 +141,11 @@ constexpr StrictModeWorkaround kStrictMySql{
     "case $(mysql -N -h %1 -P %2 -u %3 -e 'SELECT VERSION()') in\n"
     "5.[0-6].* | *MariaDB*)\n%4\n;;\n*)\n%5\n;;\nesac\n"_L1};
 
-// Driver classes of Connector/J 5 and 8 (facts: databases, drivers). Connector/J 5.1 speaks no TLS
-// that today's Java takes, and MySQL 8 gives its key when asked; names of users need more than
-// Latin letters.
-constexpr std::array kTypes{
+// The MySQL row has the driver classes of Connector/J 5 and 8 (facts: databases, drivers). Its
+// default URL parameters disable TLS, because Connector/J 5.1 has no TLS version that current Java
+// accepts. They also allow retrieving MySQL 8's public key, and select UTF-8 for non-Latin user
+// names.
+constexpr std::array kDatabaseTypes{
     DatabaseType{"mysql"_L1,
                  "MySQL"_L1,
                  3306,
@@ -156,16 +163,17 @@ constexpr std::array kTypes{
                  "SELECT 1"_L1,
                  {u'`', u'`'},
                  false,
-                 &kStrictMySql,
+                 &kMySqlStrictMode,
                  "MYSQL_PWD"_L1,
                  "-- Existing databases are not changed.\n"
                  "-- The user {user} needs all privileges on each of them.\n"
                  "-- The tables need these character sets.\n"_L1,
-                 slashUrl,
-                 readSlashUrl,
-                 mySqlClient,
-                 createOnMySql},
-    // COMMIT: a connection that waits in the pool must not stay in a transaction.
+                 buildStandardUrl,
+                 readStandardUrl,
+                 mySqlClientCommand,
+                 mySqlCreationSql},
+    // The validation query ends with COMMIT, so that an idle pooled connection holds no
+    // transaction.
     DatabaseType{
         "postgresql"_L1,
         "PostgreSQL"_L1,
@@ -189,10 +197,10 @@ constexpr std::array kTypes{
         "-- Existing databases are not changed.\n"
         "-- First create the user {user}, who becomes the owner.\n"
         "-- Requires PostgreSQL 9.5 or later; DAS 3.0.x also supports earlier versions.\n"_L1,
-        slashUrl,
+        buildStandardUrl,
         readPostgreSqlUrl,
-        postgreSqlClient,
-        createOnPostgreSql,
+        postgreSqlClientCommand,
+        postgreSqlCreationSql,
         true},
     DatabaseType{"oracle"_L1,
                  "Oracle"_L1,
@@ -214,10 +222,10 @@ constexpr std::array kTypes{
                  nullptr,
                  ""_L1,
                  "-- One user (schema) for each purpose. SQL*Plus asks for the passwords.\n"_L1,
-                 oracleUrl,
+                 buildOracleUrl,
                  readOracleUrl,
-                 oracleClient,
-                 createOnOracle,
+                 oracleClientCommand,
+                 oracleCreationSql,
                  false,
                  "ADDRESS_LIST"_L1},
     DatabaseType{"sqlserver"_L1,
@@ -243,10 +251,10 @@ constexpr std::array kTypes{
                  "SQLCMDPASSWORD"_L1,
                  "-- Existing databases are not changed.\n"
                  "-- First create the login {user}.\n"_L1,
-                 sqlServerUrl,
+                 buildSqlServerUrl,
                  readSqlServerUrl,
-                 sqlServerClient,
-                 createOnSqlServer,
+                 sqlServerClientCommand,
+                 sqlServerCreationSql,
                  false,
                  "failoverPartner"_L1},
 };
@@ -255,7 +263,7 @@ constexpr std::array kTypes{
 
 std::span<const DatabaseType> databaseTypes()
 {
-    return kTypes;
+    return kDatabaseTypes;
 }
 
 const DatabaseType &defaultDatabaseType()
@@ -265,16 +273,18 @@ const DatabaseType &defaultDatabaseType()
 
 const DatabaseType *databaseTypeOfJar(const QString &name)
 {
-    // Microsoft's driver had that name before version 6.1.
-    const QString modern = name.toLower().replace("sqljdbc"_L1, "mssql-jdbc"_L1);
-    const auto *found = std::ranges::find_if(kTypes, [&modern](const DatabaseType &type) {
-        return modern.startsWith(type.jar) && modern.endsWith(".jar"_L1);
-    });
-    return found == kTypes.end() ? nullptr : found;
+    // Microsoft's driver jar was called sqljdbc before version 6.1.
+    const QString normalizedName = name.toLower().replace("sqljdbc"_L1, "mssql-jdbc"_L1);
+    const auto *found =
+        std::ranges::find_if(kDatabaseTypes, [&normalizedName](const DatabaseType &type) {
+            return normalizedName.startsWith(type.jarPrefix) && normalizedName.endsWith(".jar"_L1);
+        });
+    return found == kDatabaseTypes.end() ? nullptr : found;
 }
 
 bool isMySql(const DatabaseType &type)
 {
+    // Compare names instead of addresses, because each plugin has its own copy of the type table.
     return type.name == defaultDatabaseType().name;
 }
 
@@ -282,7 +292,7 @@ void changeType(DatabaseConnection &connection, const DatabaseType &type)
 {
     connection.type = &type;
     connection.port = type.port;
-    connection.urlOptions = type.usualOptions;
+    connection.urlOptions = type.defaultUrlOptions;
     connection.driverClass = type.driverClasses.front();
     connection.driverJar.clear();
     connection.url.clear();
@@ -291,9 +301,9 @@ void changeType(DatabaseConnection &connection, const DatabaseType &type)
 QList<DatabaseHost> hostsOf(const DatabaseConnection &connection)
 {
     QList<DatabaseHost> hosts;
-    for (const QString &entry : hostIn(connection).split(u',')) {
+    for (const QString &entry : effectiveHost(connection).split(u',')) {
         const QString text = entry.trimmed();
-        const bool hasPort = text.count(u':') == 1; // an IPv6 address has more
+        const bool hasPort = text.count(u':') == 1; // An IPv6 address has several colons.
         hosts.append({hasPort ? text.section(u':', 0, 0) : text,
                       hasPort ? text.section(u':', 1).toInt() : connection.port});
     }
@@ -302,7 +312,7 @@ QList<DatabaseHost> hostsOf(const DatabaseConnection &connection)
 
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database)
 {
-    return connection.url.isEmpty() ? connection.type->url(connection, database)
+    return connection.url.isEmpty() ? connection.type->buildUrl(connection, database)
                                     : QString(connection.url).replace(u"{database}"_s, database);
 }
 

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Describes the supported database servers (MySQL, PostgreSQL, Oracle and SQL Server), and builds
+/// and parses their JDBC URLs. Plans, the import, SQL scripts and connection tests take the
+/// properties of a server type from the DatabaseType table.
 #include "support/literals.h"
 
 #include <QChar>
@@ -16,131 +20,182 @@ namespace das {
 struct DatabaseConnection;
 struct DatabaseType;
 
-/// The parts of a JDBC URL, without the account and the passwords that its options may hold.
+/// The components of a parsed JDBC URL. The URL parameters exclude the user and all passwords.
 struct DatabaseUrl {
-    const DatabaseType *type = nullptr; ///< never nullptr where a URL was read
-    QString host;                       ///< as in DatabaseConnection
+    /// The server type of the URL. It is never null in a successfully parsed URL.
+    const DatabaseType *type = nullptr;
+    /// The server's host, or a comma-separated list of failover hosts such as "db1,db2:3307".
+    QString host;
     QString port;
     QString database;
     QString options;
-    QString service; ///< as in DatabaseConnection, and the next two
+    QString service; ///< The Oracle service name.
     QString sid;
-    QString instance;
-    QString schema; ///< as in Database
-    QString account;
-    bool heldPassword = false; ///< of the account
+    QString instance; ///< The name of the SQL Server instance.
+    QString schema;   ///< The PostgreSQL schema from the currentSchema parameter.
+    QString user;
+    bool hadPassword = false; ///< True if the URL contained the database user's password.
 
     bool operator==(const DatabaseUrl &) const = default;
 };
 
-/// A host of a connection.
+/// One host and port of a database connection.
 struct DatabaseHost {
     QString name;
     int port = 0;
 };
-/// Makes it one to another kind of server, with what is usual there.
+/// Changes the server type of `connection`. Resets its port, URL parameters and driver class to the
+/// defaults of `type`, and clears its driver jar and JDBC URL.
 void changeType(DatabaseConnection &connection, const DatabaseType &type);
-/// What the connection or its URL says of the host; empty where a file of the driver names it.
-QString hostIn(const DatabaseConnection &connection);
-/// The hosts of a connection, the one that is asked first in front.
+/// Returns the connection's host, or the hosts in its JDBC URL if the host is not set. Returns an
+/// empty string if the URL contains no host, as with an alias from Oracle's tnsnames.ora.
+QString effectiveHost(const DatabaseConnection &connection);
+/// Returns the connection's hosts in failover order. The list always has at least one entry.
 QList<DatabaseHost> hostsOf(const DatabaseConnection &connection);
 
-/// How servers that refuse dates that are none get tables all the same: older scripts write such
-/// dates (facts: databases, mysql scripts).
+/// Describes how to create the tables on a server in strict mode. Such a server rejects the zero
+/// dates (0000-00-00) in the older SQL scripts (facts: databases, mysql scripts).
 struct StrictModeWorkaround {
-    QLatin1StringView script;         ///< theirs, in the packs that have one
-    const char *newer;                ///< the versions that refuse them, to be translated
-    const char *older;                ///< the others
-    QLatin1StringView scripts;        ///< says which script, {newer} or {older}, is for which
-    QLatin1StringView relaxedSession; ///< says that the only one needs a session without the check
-    QLatin1StringView
-        choice; ///< a shell's, by version; %1 host, %2 port, %3 user, %4 older, %5 newer
+    /// The path of the SQL script for strict servers. Not every product pack contains it.
+    QLatin1StringView script;
+    /// The untranslated name of the server versions that reject zero dates.
+    const char *strictVersions;
+    /// The untranslated name of the server versions that accept zero dates.
+    const char *lenientVersions;
+    /// A note for generated SQL on which of the scripts {newer} and {older} suits which version.
+    QLatin1StringView twoScriptsNote;
+    /// A note for generated SQL that the only script, {older}, must run with strict mode turned
+    /// off.
+    QLatin1StringView singleScriptNote;
+    /// A shell snippet that selects a command by server version. The arguments are %1 host, %2
+    /// port, %3 user, %4 the command for older servers and %5 the command for newer servers.
+    QLatin1StringView versionSwitch;
 };
 
-/// A jar that the packs lack, and where to get it.
+/// Describes where to download a jar that the product packs do not include.
 struct JarSource {
-    QLatin1StringView name;     ///< of the file
-    QLatin1StringView artifact; ///< "group:name:version"; empty where Maven does not have it
-    QLatin1StringView sha256;   ///< of the artifact
-    QLatin1StringView page;     ///< its maker's; empty: without Maven, people download another jar
+    /// The file name of the jar.
+    QLatin1StringView name;
+    /// The Maven coordinates as "group:name:version". Empty if the jar is not available from Maven.
+    QLatin1StringView artifact;
+    /// The SHA-256 checksum of the Maven artifact, in hexadecimal.
+    QLatin1StringView sha256;
+    /// The URL of the vendor's download page. If it is empty, users without access to Maven must
+    /// download an alternative jar.
+    QLatin1StringView page;
 };
 
-/// What a kind of database server has of its own (from the makers' manuals, and what the
-/// products ask of each). A new kind is a row of databaseTypes(), a probe and its tests.
+/// Describes one kind of database server, based on the vendor's manuals and the requirements of the
+/// WSO2 products. A new kind needs a row in databaseTypes(), a connection test and unit tests.
 struct DatabaseType {
-    QLatin1StringView name;                         ///< in the plan file
-    QLatin1StringView title;                        ///< as people call it
-    int port;                                       ///< where a URL names none
-    QLatin1StringView scheme;                       ///< how its JDBC URLs begin
-    QLatin1StringView script;                       ///< what the packs call its scripts
-    QLatin1StringView limit;                        ///< its setting for the most connections
-    QLatin1StringView driver;                       ///< as its makers call it
-    QLatin1StringView jar;                          ///< the file name of its driver begins so
-    JarSource download;                             ///< a version that serves all products
-    QLatin1StringView advice;                       ///< on which version of it to take
-    std::array<QLatin1StringView, 2> driverClasses; ///< up to some version of the driver, and after
-    QLatin1StringView usualOptions;                 ///< of URLs in new plans
-    QLatin1StringView validationQuery;              ///< what a pool asks to see if it is there
-    std::array<QChar, 2> quotes;                    ///< round a name in a statement
-    bool isByAccount;                               ///< a database is an account there
-    const StrictModeWorkaround *strict;             ///< nullptr: all take the same scripts
-    /// Where its client takes the password from, so that it does not ask; empty: it has to.
+    /// The keyword of the server type in the plan file, such as "sqlserver".
+    QLatin1StringView name;
+    /// The display name of the server type, such as "SQL Server".
+    QLatin1StringView title;
+    /// The default TCP port, which applies when a JDBC URL has no port.
+    int port;
+    /// The prefix of the server's JDBC URLs, such as "jdbc:mysql:".
+    QLatin1StringView scheme;
+    /// The base name of the server's SQL scripts in a product pack: "mssql" for
+    /// dbscripts/mssql.sql.
+    QLatin1StringView scriptName;
+    /// The name of the server setting that limits the number of connections.
+    QLatin1StringView connectionLimitSetting;
+    /// The vendor's name for the JDBC driver, such as "MySQL Connector/J".
+    QLatin1StringView driverName;
+    /// The prefix of the file name of the driver jar, such as "mysql-connector".
+    QLatin1StringView jarPrefix;
+    /// The recommended driver version, which works with all supported products.
+    JarSource download;
+    /// An optional sentence for the README of a node bundle on which driver version to choose.
+    QLatin1StringView driverAdvice;
+    /// The Java class of the driver: first for older driver versions, then for newer ones.
+    std::array<QLatin1StringView, 2> driverClasses;
+    /// The URL parameters that a new connection starts with.
+    QLatin1StringView defaultUrlOptions;
+    /// The SQL query with which a connection pool tests whether a connection is still alive.
+    QLatin1StringView validationQuery;
+    /// The opening and closing characters that quote an identifier in SQL.
+    std::array<QChar, 2> quotes;
+    /// True if the server has one user (schema) per purpose instead of one database, as Oracle
+    /// does.
+    bool usesUserAsDatabase;
+    /// The workaround for strict mode, or nullptr if all server versions accept the same scripts.
+    const StrictModeWorkaround *strictMode;
+    /// The environment variable from which the server's command-line client reads the password.
+    /// Empty if the client always prompts for the password.
     QLatin1StringView passwordVariable;
-    QLatin1StringView note; ///< on the SQL that creates databases; {user} signs in later
-    QString (*url)(const DatabaseConnection &connection, const QString &database);
+    /// The SQL comment above the statements that create the databases. The placeholder {user} is
+    /// replaced with the database user of the nodes.
+    QLatin1StringView creationNote;
+    /// Builds the JDBC URL of `database` from the host, port and URL parameters of `connection`.
+    QString (*buildUrl)(const DatabaseConnection &connection, const QString &database);
+    /// Parses a JDBC URL of this server type. Returns std::nullopt if its form is not supported.
     std::optional<DatabaseUrl> (*readUrl)(const QString &url);
-    /// The command line of its client that runs a script; on no database in particular where
-    /// `database` is empty. `isRelaxed`: takes dates that are none.
-    QString (*client)(const DatabaseConnection &connection, const QString &database,
-                      const QString &script, bool isRelaxed);
-    /// The statements that create a database. `isLatin1`: only Latin letters need to be kept.
-    QString (*create)(const DatabaseConnection &connection, const QString &database, bool isLatin1);
-    /// Its driver signs in as the URL says, whatever the datasource says (facts: databases,
-    /// sign-in).
-    bool obeysUrlAccount = false;
-    /// What names further hosts in its URLs; empty: they are a list.
-    QLatin1StringView failover = {};
+    /// Returns the shell command that runs the SQL file `script` with the server's own client. An
+    /// empty `database` selects the administrative default; `allowsZeroDates` turns off strict
+    /// mode.
+    QString (*clientCommand)(const DatabaseConnection &connection, const QString &database,
+                             const QString &script, bool allowsZeroDates);
+    /// Returns the SQL statements that create `database`. If `isLatin1` is true, MySQL uses the
+    /// character set latin1 instead of utf8.
+    QString (*creationSql)(const DatabaseConnection &connection, const QString &database,
+                           bool isLatin1);
+    /// True if the driver prefers a user in the JDBC URL to the user of the datasource
+    /// (facts: databases, sign-in).
+    bool prefersUserInUrl = false;
+    /// The URL keyword that specifies failover hosts, such as "failoverPartner". Empty if the URL
+    /// accepts a comma-separated list of hosts.
+    QLatin1StringView failoverKeyword = {};
 };
 
+/// Returns all supported server types. The first entry is the default type.
 std::span<const DatabaseType> databaseTypes();
-/// That of new plans: MySQL.
+/// Returns the server type of new plans, which is MySQL.
 const DatabaseType &defaultDatabaseType();
-/// MySQL and MariaDB have rules, scripts and a test that no other kind has.
+/// Returns true for the type that covers MySQL and MariaDB. This type has additional validation
+/// rules, SQL scripts and connection checks.
 bool isMySql(const DatabaseType &type);
 
-/// The JDBC URL of a database.
+/// Returns the JDBC URL of the database named `database` on the connection's server.
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database);
-/// The kind of server that a JDBC URL is for; nullptr for one that is not known.
+/// Returns the server type that matches the scheme of a JDBC URL, or nullptr if none matches.
 const DatabaseType *databaseTypeOf(const QString &url);
-/// The kind of server whose driver has that file name; nullptr for other files.
+/// Returns the server type whose driver jar has the file name `name`, or nullptr for other files.
 const DatabaseType *databaseTypeOfJar(const QString &name);
-/// The parts of a JDBC URL of any known kind, where it has no more than these.
+/// Parses a JDBC URL. Returns std::nullopt if the server type is unknown or the URL uses syntax
+/// that DatabaseUrl cannot represent.
 std::optional<DatabaseUrl> readJdbcUrl(const QString &url);
-/// Whether it names a file of H2 that one server opens alone.
+/// Returns true if `url` refers to an embedded H2 database file that only one node opens.
 bool isEmbeddedUrl(const QString &url);
-/// Whether both URLs lead to one database in the same way, whoever signs in.
+/// Returns true if both JDBC URLs have the same components, ignoring the user. URLs that cannot be
+/// parsed are compared as text.
 bool isSameUrl(const QString &url, const QString &other);
-/// Who signs in where a datasource has that URL and that user.
-QString accountOf(const QString &url, const QString &user);
-/// The class of the driver that opens a URL of the connection.
+/// Returns the user that the driver signs in with, given the JDBC URL and the user of a datasource.
+QString effectiveUser(const QString &url, const QString &user);
+/// Returns the JDBC driver class for `url`: the connection's class if it is set and the URL is not
+/// for another server type, otherwise the default class of the server type.
 QString driverClassOf(const DatabaseConnection &connection, const QString &url);
 
-/// A URL that has more than readJdbcUrl() takes apart, but for the database in it.
-struct WholeUrl {
-    QString url; ///< as in DatabaseConnection
+/// A JDBC URL split only into a template and a database name. It represents URLs that are too
+/// complex for readJdbcUrl().
+struct UrlTemplate {
+    QString url; ///< The URL with the placeholder {database} in place of the database name.
     QString database;
 };
-/// Nothing where the kind of server or the place of the database is not known.
-std::optional<WholeUrl> readWholeUrl(const QString &url);
+/// Splits `url` into a template and a database name. Returns std::nullopt if the server type is
+/// unknown or the database name cannot be located. An Oracle URL is returned unchanged.
+std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
-/// `url` without the password of its user part, and without options that give one.
+/// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
-/// `url` with the passwords of keystores that an earlier one of its kind has, which no plan holds.
-/// One without parameters names no keystore.
-QString withKeystorePasswords(QString url, const QString &earlier);
-/// Whether "key=value" of a URL gives a password.
+/// Returns `url` with the keystore password parameters of `previousUrl` appended, because a plan
+/// never stores them. Returns `url` unchanged if it has no parameters or is for another server
+/// type.
+QString withKeystorePasswords(QString url, const QString &previousUrl);
+/// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);
-/// `name` as a statement takes it, whatever it holds.
+/// Returns `name` quoted and escaped as an SQL identifier for the server type.
 QString quotedIdentifier(const DatabaseType &type, const QString &name);
 
 } // namespace das

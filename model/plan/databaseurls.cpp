@@ -9,8 +9,8 @@ namespace das {
 
 namespace {
 
-/// "db1:3306,db2:3307"
-QString hostsIn(const DatabaseConnection &connection)
+/// Returns the connection's hosts in URL syntax, such as "db1:3306,db2:3307".
+QString formatHostList(const DatabaseConnection &connection)
 {
     QStringList hosts;
     for (const DatabaseHost &host : hostsOf(connection))
@@ -19,24 +19,25 @@ QString hostsIn(const DatabaseConnection &connection)
     return hosts.join(u',');
 }
 
-/// Parts the account and every password from the other options.
-void takeOptions(const QString &options, QChar separator, DatabaseUrl &parts)
+/// Stores the URL parameters in `parts`. The user is stored separately, and passwords are dropped.
+void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &parts)
 {
-    static const QRegularExpression account(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
+    static const QRegularExpression userParameter(u"(?i)\\A\\s*user(?:name)?\\s*=(.*)\\z"_s);
     static const QRegularExpression password(u"(?i)\\A\\s*password\\s*="_s);
-    QStringList kept;
+    QStringList otherParameters;
     for (const QString &option : options.split(separator, Qt::SkipEmptyParts)) {
-        if (const QRegularExpressionMatch match = account.match(option); match.hasMatch())
-            parts.account = QUrl::fromPercentEncoding(match.captured(1).trimmed().toUtf8());
+        if (const QRegularExpressionMatch match = userParameter.match(option); match.hasMatch())
+            parts.user = QUrl::fromPercentEncoding(match.captured(1).trimmed().toUtf8());
         else if (isPasswordOption(option))
-            parts.heldPassword |= password.match(option).hasMatch();
+            parts.hadPassword |= password.match(option).hasMatch();
         else
-            kept.append(option);
+            otherParameters.append(option);
     }
-    parts.options = kept.join(separator);
+    parts.options = otherParameters.join(separator);
 }
 
-/// The hosts that a URL of any form names, as in DatabaseConnection.
+/// Extracts the hosts from a JDBC URL of any form as a comma-separated list of "host:port" or
+/// "host".
 QString hostsOfUrl(const QString &url)
 {
     static const QRegularExpression address(
@@ -57,27 +58,29 @@ QString hostsOfUrl(const QString &url)
 
 } // namespace
 
-QString slashUrl(const DatabaseConnection &connection, const QString &database)
+QString buildStandardUrl(const DatabaseConnection &connection, const QString &database)
 {
     const QString options =
         connection.urlOptions.isEmpty() ? QString() : u'?' + connection.urlOptions;
-    return connection.type->scheme + u"//"_s + hostsIn(connection) + u'/' + database + options;
+    return connection.type->scheme + u"//"_s + formatHostList(connection) + u'/' + database +
+           options;
 }
 
-std::optional<DatabaseUrl> readSlashUrl(const QString &url)
+std::optional<DatabaseUrl> readStandardUrl(const QString &url)
 {
-    static const QRegularExpression form(uR"(\A[a-z:]+//([^/?#@\s]+)/([^/?#@]*)(?:\?(.*))?\z)"_s);
-    static const QRegularExpression entry(
+    static const QRegularExpression urlPattern(
+        uR"(\A[a-z:]+//([^/?#@\s]+)/([^/?#@]*)(?:\?(.*))?\z)"_s);
+    static const QRegularExpression hostPattern(
         uR"(\A(?:\[([0-9A-Fa-f:.]+)\]|([^:\[\]]+))(?::([0-9]+))?\z)"_s);
-    const QRegularExpressionMatch match = form.match(url);
+    const QRegularExpressionMatch match = urlPattern.match(url);
     DatabaseUrl parts;
     parts.type = databaseTypeOf(url);
-    // Between the two may stand how a driver chooses among hosts: jdbc:mysql:loadbalance://
+    // Reject URLs with a host selection mode after the scheme, such as jdbc:mysql:loadbalance://.
     if (!match.hasMatch() || !url.startsWith(parts.type->scheme + u"//"_s))
         return std::nullopt;
     QStringList hosts;
     for (const QString &text : match.captured(1).split(u',')) {
-        const QRegularExpressionMatch host = entry.match(text);
+        const QRegularExpressionMatch host = hostPattern.match(text);
         if (!host.hasMatch())
             return std::nullopt;
         const QString port =
@@ -89,14 +92,14 @@ std::optional<DatabaseUrl> readSlashUrl(const QString &url)
     }
     parts.host = hosts.join(u',');
     parts.database = match.captured(2);
-    takeOptions(match.captured(3), u'&', parts);
+    parseUrlParameters(match.captured(3), u'&', parts);
     return parts;
 }
 
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url)
 {
     static const QRegularExpression schema(u"(?:\\A|&)currentSchema=(\\w+)(?=&|\\z)"_s);
-    std::optional<DatabaseUrl> parts = readSlashUrl(url);
+    std::optional<DatabaseUrl> parts = readStandardUrl(url);
     if (const QRegularExpressionMatch match = schema.match(parts ? parts->options : QString());
         match.hasMatch()) {
         parts->schema = match.captured(1);
@@ -109,9 +112,9 @@ std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url)
 
 std::optional<DatabaseUrl> readOracleUrl(const QString &url)
 {
-    static const QRegularExpression form(
+    static const QRegularExpression urlPattern(
         uR"(\Ajdbc:oracle:thin:@(?://)?([^:/@()\s]+):([0-9]+)([:/])([^:/?\s]+)\z)"_s);
-    const QRegularExpressionMatch match = form.match(url);
+    const QRegularExpressionMatch match = urlPattern.match(url);
     if (!match.hasMatch())
         return std::nullopt;
     DatabaseUrl parts;
@@ -122,38 +125,39 @@ std::optional<DatabaseUrl> readOracleUrl(const QString &url)
     return parts;
 }
 
-/// The driver takes names of options in any case, and two for the database (facts: databases, jdbc
-/// url).
+// The SQL Server driver ignores the case of parameter names, and accepts both "database" and
+// "databaseName" (facts: databases, jdbc url).
 std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
 {
-    static const QRegularExpression form(
+    static const QRegularExpression urlPattern(
         uR"(\Ajdbc:sqlserver://([^:;\\\s]+)(?:\\([^:;]+))?(?::([0-9]+))?;((?:[^{}]|\{database\})+)\z)"_s);
-    static const QRegularExpression place(
+    static const QRegularExpression serverParameter(
         u"(?i)\\A\\s*(?:server(?:name)?|port(?:number)?|instancename)\\s*="_s);
-    static const QRegularExpression database(u"(?i)\\A\\s*database(?:name)?\\s*=(.+)\\z"_s);
-    const QRegularExpressionMatch match = form.match(url);
+    static const QRegularExpression databaseParameter(
+        u"(?i)\\A\\s*database(?:name)?\\s*=(.+)\\z"_s);
+    const QRegularExpressionMatch match = urlPattern.match(url);
     QStringList options = match.captured(4).split(u';', Qt::SkipEmptyParts);
-    if (!match.hasMatch() || options.indexOf(place) >= 0)
+    if (!match.hasMatch() || options.indexOf(serverParameter) >= 0)
         return std::nullopt;
     DatabaseUrl parts;
     parts.type = databaseTypeOf(url);
     parts.host = match.captured(1);
     parts.port = match.captured(3);
-    if (parts.port.isEmpty()) { // beside a port the instance does not count
+    if (parts.port.isEmpty()) { // The driver ignores the instance if the URL has a port.
         parts.port = QString::number(parts.type->port);
         parts.instance = match.captured(2);
     }
     for (const QString &option : std::as_const(options)) {
-        if (const QRegularExpressionMatch name = database.match(option); name.hasMatch())
+        if (const QRegularExpressionMatch name = databaseParameter.match(option); name.hasMatch())
             parts.database = name.captured(1).trimmed();
     }
-    options.removeIf([](const QString &option) { return database.match(option).hasMatch(); });
-    takeOptions(options.join(u';'), u';', parts);
+    options.removeIf(
+        [](const QString &option) { return databaseParameter.match(option).hasMatch(); });
+    parseUrlParameters(options.join(u';'), u';', parts);
     return parts.database.isEmpty() ? std::nullopt : std::optional(parts);
 }
 
-/// A service, or where only that is given a SID.
-QString oracleUrl(const DatabaseConnection &connection, const QString & /*account*/)
+QString buildOracleUrl(const DatabaseConnection &connection, const QString & /*user*/)
 {
     const DatabaseHost host = hostsOf(connection).first();
     return u"jdbc:oracle:thin:@%1:%2%3"_s.arg(
@@ -161,33 +165,35 @@ QString oracleUrl(const DatabaseConnection &connection, const QString & /*accoun
         connection.service.isEmpty() ? u':' + connection.sid : u'/' + connection.service);
 }
 
-QString sqlServerUrl(const DatabaseConnection &connection, const QString &database)
+QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &database)
 {
     const DatabaseHost host = hostsOf(connection).first();
-    const QString where = connection.instance.isEmpty() ? u':' + QString::number(host.port)
-                                                        : u'\\' + connection.instance;
+    const QString portOrInstance = connection.instance.isEmpty() ? u':' + QString::number(host.port)
+                                                                 : u'\\' + connection.instance;
     const QString options =
         connection.urlOptions.isEmpty() ? QString() : u';' + connection.urlOptions;
-    return u"jdbc:sqlserver://"_s + host.name + where + u";databaseName="_s + database + options;
+    return u"jdbc:sqlserver://"_s + host.name + portOrInstance + u";databaseName="_s + database +
+           options;
 }
 
-QString hostIn(const DatabaseConnection &connection)
+QString effectiveHost(const DatabaseConnection &connection)
 {
     return connection.host.isEmpty() && !connection.url.isEmpty() ? hostsOfUrl(connection.url)
                                                                   : connection.host;
 }
 
-DatabaseConnection serverAt(const QString &url, const DatabaseConnection &usual)
+DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection &baseConnection)
 {
-    DatabaseConnection server = usual;
+    DatabaseConnection server = baseConnection;
     server.url = url;
     server.host.clear();
-    if (const DatabaseType *type = databaseTypeOf(url); type != nullptr && type != usual.type) {
+    if (const DatabaseType *type = databaseTypeOf(url);
+        type != nullptr && type != baseConnection.type) {
         server.type = type;
         server.port = type->port;
     }
     const QList<DatabaseHost> hosts = hostsOf(server);
-    server.host = hosts.size() == 1 ? hosts.first().name : hostIn(server);
+    server.host = hosts.size() == 1 ? hosts.first().name : effectiveHost(server);
     server.port = hosts.first().port;
     const DatabaseUrl parts = readJdbcUrl(url).value_or(DatabaseUrl());
     server.service = parts.service;
@@ -223,42 +229,42 @@ bool isSameUrl(const QString &url, const QString &other)
     std::optional<DatabaseUrl> right = readJdbcUrl(other);
     if (!left || !right)
         return url == other;
-    left->account = right->account = QString();
+    left->user = right->user = QString();
     return left == right;
 }
 
-QString accountOf(const QString &url, const QString &user)
+QString effectiveUser(const QString &url, const QString &user)
 {
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    const bool isOfUrl =
-        parts && !parts->account.isEmpty() && (user.isEmpty() || parts->type->obeysUrlAccount);
-    return isOfUrl ? parts->account : user;
+    const bool usesUserFromUrl =
+        parts && !parts->user.isEmpty() && (user.isEmpty() || parts->type->prefersUserInUrl);
+    return usesUserFromUrl ? parts->user : user;
 }
 
 QString driverClassOf(const DatabaseConnection &connection, const QString &url)
 {
     const DatabaseType *type = databaseTypeOf(url);
-    const bool isOther = type != nullptr && type != connection.type;
-    if (connection.driverClass.isEmpty() || isOther)
-        return (isOther ? type : connection.type)->driverClasses.front();
+    const bool isOtherServerType = type != nullptr && type != connection.type;
+    if (connection.driverClass.isEmpty() || isOtherServerType)
+        return (isOtherServerType ? type : connection.type)->driverClasses.front();
     return connection.driverClass;
 }
 
-std::optional<WholeUrl> readWholeUrl(const QString &url)
+std::optional<UrlTemplate> readUrlTemplate(const QString &url)
 {
-    static const QRegularExpression slash(uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
-    static const QRegularExpression option(u"(?i);\\s*database(?:name)?\\s*=([^;{}]+)"_s);
+    static const QRegularExpression databaseInPath(uR"(\A[a-z:+]+//[^/?]*/([^/?#;\s]+))"_s);
+    static const QRegularExpression parameterPattern(u"(?i);\\s*database(?:name)?\\s*=([^;{}]+)"_s);
     const DatabaseType *type = databaseTypeOf(url);
     if (type == nullptr)
         return std::nullopt;
-    if (type->isByAccount)
-        return WholeUrl{url, {}};
-    QRegularExpressionMatch match = slash.match(url);
-    for (const QRegularExpressionMatch &last : option.globalMatch(url))
+    if (type->usesUserAsDatabase)
+        return UrlTemplate{url, {}};
+    QRegularExpressionMatch match = databaseInPath.match(url);
+    for (const QRegularExpressionMatch &last : parameterPattern.globalMatch(url))
         match = last;
     if (!match.hasMatch())
         return std::nullopt;
-    return WholeUrl{
+    return UrlTemplate{
         QString(url).replace(match.capturedStart(1), match.capturedLength(1), u"{database}"_s),
         match.captured(1)};
 }
@@ -266,31 +272,36 @@ std::optional<WholeUrl> readWholeUrl(const QString &url)
 QString withoutUrlPassword(const QString &url)
 {
     static const QRegularExpression password(u"(?<=://)([^/@:]*):[^/]*@"_s);
-    static const QRegularExpression option(u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression left(u"[?&;]\\z"_s);
-    const QString plain = QString(url).replace(password, u"\\1@"_s);
-    return option.match(plain).hasMatch() ? QString(plain).remove(option).remove(left) : plain;
+    static const QRegularExpression parameterPattern(
+        u"(?<=[?&;])[^?&;=]*password[^?&;=]*=[^&;]*[&;]?"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression trailingSeparator(u"[?&;]\\z"_s);
+    const QString withoutUserPassword = QString(url).replace(password, u"\\1@"_s);
+    return parameterPattern.match(withoutUserPassword).hasMatch()
+               ? QString(withoutUserPassword).remove(parameterPattern).remove(trailingSeparator)
+               : withoutUserPassword;
 }
 
-QString withKeystorePasswords(QString url, const QString &earlier)
+QString withKeystorePasswords(QString url, const QString &previousUrl)
 {
-    static const QRegularExpression option(u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,
-                                           QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression parameterPattern(
+        u"(?<=[?&;])[^?&;=]*(store|ssl|key)password=[^&;]*"_s,
+        QRegularExpression::CaseInsensitiveOption);
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
-    if (!parts || parts->options.isEmpty() || parts->type != databaseTypeOf(earlier))
+    if (!parts || parts->options.isEmpty() || parts->type != databaseTypeOf(previousUrl))
         return url;
-    for (const QRegularExpressionMatch &match : option.globalMatch(earlier))
+    for (const QRegularExpressionMatch &match : parameterPattern.globalMatch(previousUrl))
         url += (url.contains(u'?') ? u'&' : u';') + match.captured();
     return url;
 }
 
 bool isEmbeddedUrl(const QString &url)
 {
-    // The packs' own files have AUTO_SERVER too, with a path below the home.
-    static const QRegularExpression shared(
+    // The original H2 URLs also set AUTO_SERVER, but with a path inside the installation folder.
+    // Only a TCP or SSL URL, or AUTO_SERVER with an absolute path, counts as a shared database.
+    static const QRegularExpression sharedH2Url(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
-    return url.startsWith("jdbc:h2:"_L1) && !shared.match(url).hasMatch();
+    return url.startsWith("jdbc:h2:"_L1) && !sharedH2Url.match(url).hasMatch();
 }
 
 bool isPasswordOption(const QString &option)

@@ -4,22 +4,31 @@
 
 namespace das {
 
-// How the kinds of servers write their URLs, and what is read of them, for databaseTypes().
+// These functions build and parse the JDBC URLs of each server type for the databaseTypes() table.
 
-/// SCHEME//HOST:PORT,HOST:PORT/DATABASE?KEY=VALUE&KEY=VALUE
-QString slashUrl(const DatabaseConnection &connection, const QString &database);
-std::optional<DatabaseUrl> readSlashUrl(const QString &url);
-/// The same; a schema is an option there.
+/// Builds a MySQL or PostgreSQL URL: SCHEME//HOST:PORT,HOST:PORT/DATABASE?KEY=VALUE&KEY=VALUE.
+QString buildStandardUrl(const DatabaseConnection &connection, const QString &database);
+/// Parses a URL in the form of buildStandardUrl(). Returns std::nullopt for any other form.
+std::optional<DatabaseUrl> readStandardUrl(const QString &url);
+/// Parses a URL like readStandardUrl(), and moves the currentSchema parameter to
+/// DatabaseUrl::schema.
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url);
-/// HOST:PORT/SERVICE or HOST:PORT:SID
-QString oracleUrl(const DatabaseConnection &connection, const QString &account);
+/// Builds an Oracle thin URL that ends in HOST:PORT/SERVICE, or in HOST:PORT:SID if the connection
+/// has no service name.
+QString buildOracleUrl(const DatabaseConnection &connection, const QString &user);
+/// Parses a URL in the form of buildOracleUrl(). Returns std::nullopt for any other form.
 std::optional<DatabaseUrl> readOracleUrl(const QString &url);
-/// HOST:PORT;databaseName=DATABASE;KEY=VALUE, or with \INSTANCE in place of the port.
-QString sqlServerUrl(const DatabaseConnection &connection, const QString &database);
+/// Builds a SQL Server URL that ends in HOST:PORT;databaseName=DATABASE;KEY=VALUE. A named instance
+/// replaces the port.
+QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &database);
+/// Parses a URL in the form of buildSqlServerUrl(). Returns std::nullopt for any other form, and if
+/// the URL has no database name.
 std::optional<DatabaseUrl> readSqlServerUrl(const QString &url);
 
-/// The server behind a URL, which is opened as `usual` opens others.
-DatabaseConnection serverAt(const QString &url, const DatabaseConnection &usual);
+/// Returns a connection to the server in `url`. The name, user and driver are copied from
+/// `baseConnection`.
+DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection &baseConnection);
+/// Returns true if both connections refer to the same database server, regardless of the user.
 bool isSameServer(const DatabaseConnection &connection, const DatabaseConnection &other);
 
 } // namespace das

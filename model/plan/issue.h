@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// The common type for errors, warnings and hints. Validation rules, the import of installation
+/// folders and the log analysis create issues; the wizard and the command line display them.
 #include "support/literals.h"
 
 #include <QString>
@@ -11,37 +14,45 @@ namespace das {
 struct ClusterPlan;
 
 enum class Severity : quint8 { Hint, Warning, Error };
-/// "hint", "warning" or "error".
+/// Returns the untranslated name of the severity: "hint", "warning" or "error".
 QString severityName(Severity severity);
 
-/// Where something stands, or would stand.
+/// A location in a text file: the line where a value is, or where a missing value belongs.
 struct Place {
-    QString file;    ///< empty where no file is to blame
-    qint64 line = 0; ///< counted from 1; 0 if there is none
+    QString file;    ///< The path of the file. Empty if no file is involved.
+    qint64 line = 0; ///< The 1-based line number, or 0 if no line applies.
 
-    /// "FILE:LINE"
+    /// Returns the location formatted as "file:line".
     QString text() const;
 
     bool operator==(const Place &) const = default;
 };
 
-/// What to do about an issue.
+/// A suggested correction for an issue.
 struct Fix {
-    QString label = {};                            ///< "Use port 4001 for receiver2"
-    std::function<void(ClusterPlan &)> apply = {}; ///< empty: only a person can do it
+    /// The instruction shown to the user, such as "Use port 4001 for receiver2".
+    QString label = {};
+    /// Applies the correction to a plan. Empty if the user must make the correction manually.
+    std::function<void(ClusterPlan &)> apply = {};
 };
 
-/// Something that is wrong or worth a look, whoever found it: a rule, the import of homes, a log.
-/// All texts are for users and translated.
+/// An error, warning or hint from a validation rule, an import or a log analysis. The message, the
+/// detail and the label of the fix are translated texts for users.
 struct Issue {
-    QString id; ///< "cluster.port.shared", "member.missing"
+    /// A stable identifier of the kind of issue, such as "cluster.port.shared".
+    QString id;
     Severity severity = Severity::Error;
-    QString where = {};  ///< key of the plan file: "nodes/1/port", "cluster/domain"
-    QString message;     ///< "receiver1 and receiver2 share 192.168.48.205:4000"
-    QString detail = {}; ///< what that means; may be empty
-    Fix fix = {};        ///< label: what to do
-    Place place = {};    ///< the line that shows it
-    int count = 1;       ///< how often it is there
+    /// The plan key of the affected value, such as "nodes/1/port" or "cluster/domain".
+    QString where = {};
+    /// A one-line summary, such as "The cluster domain is missing".
+    QString message;
+    /// An optional explanation of the cause or the consequences.
+    QString detail = {};
+    Fix fix = {};
+    /// The line of a configuration file or log that shows the issue, if there is one.
+    Place place = {};
+    /// The number of times that the issue occurred, for example in a log.
+    int count = 1;
 };
 
 } // namespace das

@@ -16,10 +16,11 @@ namespace das {
 
 namespace {
 
-/// A plan is five levels deep; a file that goes deeper than this is not one.
+/// The maximum nesting depth of a JSON document. A valid plan is only five levels deep.
 constexpr std::size_t kMaxDepth = 64;
 
-/// Builds the tree out of RapidJSON's events; returning false stops the parser.
+/// Builds a JsonNode tree from RapidJSON's SAX events. A handler stops the parser by returning
+/// false.
 class TreeBuilder {
 public:
     TreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)
@@ -29,18 +30,19 @@ public:
     }
 
     JsonNode takeRoot() { return std::move(m_root); }
-    QString problem() const { return m_problem; } ///< why the builder stopped the parser
+    /// Returns the reason why a handler stopped the parser, or an empty string if none did.
+    QString errorMessage() const { return m_errorMessage; }
 
-    // The names are those of RapidJSON's handler concept.
-    bool Null() { return add(JsonNode::ofKind(JsonNode::Kind::Null)); }
-    bool Bool(bool flag)
+    // RapidJSON's Handler concept dictates the names of the following functions.
+    bool Null() { return add(JsonNode::withKind(JsonNode::Kind::Null)); }
+    bool Bool(bool boolean)
     {
-        JsonNode node = JsonNode::ofKind(JsonNode::Kind::Bool);
-        node.flag = flag;
+        JsonNode node = JsonNode::withKind(JsonNode::Kind::Bool);
+        node.boolean = boolean;
         return add(std::move(node));
     }
-    // Numbers come as they are written: RapidJSON 1.1.0 reads beyond its memory in the exact
-    // conversion of very long ones.
+    // The typed number handlers are unused. Numbers arrive as text in RawNumber(), because the
+    // full-precision number conversion of RapidJSON 1.1.0 is not memory-safe.
     bool Int(int) { return false; }
     bool Uint(unsigned) { return false; }
     bool Int64(int64_t) { return false; }
@@ -49,52 +51,54 @@ public:
     bool RawNumber(const char *digits, rapidjson::SizeType length, bool)
     {
         const QByteArrayView number(digits, qsizetype(length));
-        JsonNode node = JsonNode::ofKind(JsonNode::Kind::Integer);
+        JsonNode node = JsonNode::withKind(JsonNode::Kind::Integer);
         bool isInteger = false;
         node.integer = number.toLongLong(&isInteger);
         if (isInteger)
             return add(std::move(node));
-        node = JsonNode::ofKind(JsonNode::Kind::Real);
+        node = JsonNode::withKind(JsonNode::Kind::Real);
         node.real = number.toDouble();
         if (std::isfinite(node.real))
             return add(std::move(node));
-        m_problem = Text::tr("Number too big");
+        m_errorMessage = Text::tr("Number too big");
         return false;
     }
     bool String(const char *text, rapidjson::SizeType length, bool)
     {
-        JsonNode node = JsonNode::ofKind(JsonNode::Kind::Text);
+        JsonNode node = JsonNode::withKind(JsonNode::Kind::Text);
         node.text = QString::fromUtf8(text, length);
         return add(std::move(node));
     }
-    bool StartObject() { return open(JsonNode::Kind::Object); }
+    bool StartObject() { return openContainer(JsonNode::Kind::Object); }
     bool Key(const char *text, rapidjson::SizeType length, bool)
     {
-        m_open.back()->members.push_back({QString::fromUtf8(text, length), line(), {}});
+        m_openContainers.back()->members.push_back(
+            {QString::fromUtf8(text, length), currentLine(), {}});
         return true;
     }
-    bool EndObject(rapidjson::SizeType) { return close(); }
-    bool StartArray() { return open(JsonNode::Kind::Array); }
-    bool EndArray(rapidjson::SizeType) { return close(); }
+    bool EndObject(rapidjson::SizeType) { return closeContainer(); }
+    bool StartArray() { return openContainer(JsonNode::Kind::Array); }
+    bool EndArray(rapidjson::SizeType) { return closeContainer(); }
 
 private:
-    /// The parser stands just behind the token, which never holds a line break.
-    int line()
+    /// Returns the line of the current token. The stream is positioned just after the token, and a
+    /// JSON token never spans lines.
+    int currentLine()
     {
         const qsizetype end = std::min(qsizetype(m_stream.Tell()), m_bytes.size());
-        m_line += int(std::count(m_bytes.begin() + m_counted, m_bytes.begin() + end, '\n'));
-        m_counted = end;
+        m_line += int(std::count(m_bytes.begin() + m_scannedBytes, m_bytes.begin() + end, '\n'));
+        m_scannedBytes = end;
         return m_line;
     }
 
-    JsonNode *place(JsonNode node)
+    JsonNode *insertNode(JsonNode node)
     {
-        node.line = line();
-        if (m_open.empty()) {
+        node.line = currentLine();
+        if (m_openContainers.empty()) {
             m_root = std::move(node);
             return &m_root;
         }
-        JsonNode *parent = m_open.back();
+        JsonNode *parent = m_openContainers.back();
         if (parent->kind == JsonNode::Kind::Array)
             return &parent->items.emplace_back(std::move(node));
         parent->members.back().value = std::move(node);
@@ -103,39 +107,40 @@ private:
 
     bool add(JsonNode node)
     {
-        place(std::move(node));
+        insertNode(std::move(node));
         return true;
     }
 
-    bool open(JsonNode::Kind kind)
+    bool openContainer(JsonNode::Kind kind)
     {
-        if (m_open.size() == kMaxDepth) {
-            m_problem = Text::tr("nested too deeply");
+        if (m_openContainers.size() == kMaxDepth) {
+            m_errorMessage = Text::tr("nested too deeply");
             return false;
         }
-        m_open.push_back(place(JsonNode::ofKind(kind)));
+        m_openContainers.push_back(insertNode(JsonNode::withKind(kind)));
         return true;
     }
 
-    bool close()
+    bool closeContainer()
     {
-        m_open.pop_back();
+        m_openContainers.pop_back();
         return true;
     }
 
     QByteArrayView m_bytes;
-    qsizetype m_counted = 0; ///< bytes before m_line
+    qsizetype m_scannedBytes = 0; ///< The number of bytes already scanned for line breaks.
     int m_line = 1;
     const rapidjson::MemoryStream &m_stream;
     JsonNode m_root;
-    /// The path to where the parser is. Only the last one grows, so the pointers stay good.
-    std::vector<JsonNode *> m_open;
-    QString m_problem;
+    /// The stack of arrays and objects that are still open. Only the innermost one grows, so the
+    /// pointers remain valid.
+    std::vector<JsonNode *> m_openContainers;
+    QString m_errorMessage;
 };
 
 } // namespace
 
-JsonNode JsonNode::ofKind(Kind kind)
+JsonNode JsonNode::withKind(Kind kind)
 {
     JsonNode node;
     node.kind = kind;
@@ -155,7 +160,7 @@ QJsonValue JsonNode::toJsonValue() const
     case Kind::Null:
         return QJsonValue::Null;
     case Kind::Bool:
-        return flag;
+        return boolean;
     case Kind::Integer:
         return integer;
     case Kind::Real:
@@ -187,13 +192,13 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
     QByteArrayView bytes(json);
     if (bytes.startsWith("\xEF\xBB\xBF"))
         bytes = bytes.sliced(3);
-    const auto broken = [bytes, &file](const QString &reason, std::size_t offset) {
+    const auto syntaxError = [bytes, &file](const QString &reason, std::size_t offset) {
         const QByteArrayView before = bytes.first(std::min(qsizetype(offset), bytes.size()));
         return fail(Text::tr("not valid JSON: %1").arg(reason), file, int(before.count('\n')) + 1);
     };
-    // RapidJSON takes a NUL for the end of its input.
-    if (const qsizetype nul = bytes.indexOf('\0'); nul >= 0)
-        return broken(Text::tr("it contains a NUL byte"), std::size_t(nul));
+    // RapidJSON treats a NUL byte as the end of the input and would ignore the rest of the file.
+    if (const qsizetype nulOffset = bytes.indexOf('\0'); nulOffset >= 0)
+        return syntaxError(Text::tr("it contains a NUL byte"), std::size_t(nulOffset));
 
     rapidjson::MemoryStream stream(bytes.data(), std::size_t(bytes.size()));
     TreeBuilder builder(bytes, stream);
@@ -202,10 +207,10 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
         rapidjson::kParseValidateEncodingFlag | rapidjson::kParseNumbersAsStringsFlag;
     const rapidjson::ParseResult result = reader.Parse<kFlags>(stream, builder);
     if (result.IsError()) {
-        const QString reason = builder.problem().isEmpty()
+        const QString reason = builder.errorMessage().isEmpty()
                                    ? QString::fromUtf8(rapidjson::GetParseError_En(result.Code()))
-                                   : builder.problem();
-        return broken(reason, result.Offset());
+                                   : builder.errorMessage();
+        return syntaxError(reason, result.Offset());
     }
     return builder.takeRoot();
 }

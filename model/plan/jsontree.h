@@ -12,35 +12,37 @@ namespace das {
 
 struct JsonMember;
 
-/// A JSON value that remembers where it stands, which QJsonDocument does not.
+/// A parsed JSON value with its line number, which QJsonDocument does not provide. Only the data
+/// member that matches `kind` is meaningful.
 struct JsonNode {
     enum class Kind : quint8 { Null, Bool, Integer, Real, Text, Array, Object };
 
     Kind kind = Kind::Null;
-    bool flag = false;
+    bool boolean = false;
     qint64 integer = 0;
     double real = 0;
     QString text;
-    std::vector<JsonNode> items;     ///< of an array
-    std::vector<JsonMember> members; ///< of an object, in the order of the file
-    int line = 0;                    ///< where the value begins
+    std::vector<JsonNode> items;     ///< The elements of a JSON array.
+    std::vector<JsonMember> members; ///< The members of a JSON object, in file order.
+    int line = 0;                    ///< The 1-based line on which the value begins.
 
-    static JsonNode ofKind(Kind kind);
-    /// The first member of that name, or nullptr.
+    static JsonNode withKind(Kind kind);
+    /// Returns the first object member with the given key, or nullptr if there is none.
     const JsonMember *member(QStringView key) const;
     QJsonValue toJsonValue() const;
 };
 
 struct JsonMember {
     QString key;
-    int line = 0; ///< of the key
+    int line = 0; ///< The 1-based line of the key.
     JsonNode value;
 };
 
-/// The longest JSON that is parsed: a plan of a thousand nodes has a fifth of it.
+/// The maximum size of a JSON document in bytes. A plan with 1,000 nodes needs about a fifth of it.
 inline constexpr qsizetype kMaxJsonLength = qsizetype(2) * 1024 * 1024;
 
-/// Parses UTF-8 JSON, with or without a byte order mark. Errors name `file` and the line.
+/// Parses UTF-8 JSON, with or without a byte order mark. Fails if the JSON is invalid, nested too
+/// deeply or longer than kMaxJsonLength. The error contains `file` and the line number.
 Result<JsonNode> parseJson(const QByteArray &json, const QString &file);
 
 } // namespace das

@@ -16,7 +16,7 @@ namespace das {
 
 namespace {
 
-QString below(const QString &path, const QString &key)
+QString childPath(const QString &path, const QString &key)
 {
     return path.isEmpty() ? key : path + u'/' + key;
 }
@@ -40,10 +40,12 @@ private:
     std::optional<Error> m_error;
 };
 
-/// Rules compare each node with each; this many take seconds.
+/// The maximum number of nodes. Some rules compare all pairs of nodes, which takes seconds at this
+/// size.
 constexpr std::size_t kMaxNodes = 5000;
 
-/// Reads the members of one object of the plan; what no field asks for is unknown.
+/// Reads one JSON object of a plan file into a part of the plan, as a visitor for visitPart(). Keys
+/// that are never requested are collected by unknownKeys().
 class ObjectReader {
 public:
     ObjectReader(PlanReader &reader, const JsonNode &node, QString path)
@@ -56,87 +58,93 @@ public:
             m_reader.refuse(m_path, m_line, Text::tr("must be a JSON object: {...}"));
     }
 
-    /// The value of a key, of the type of `like`, and one of `words` if there are any. Invalid if
-    /// it is not there.
-    QVariant value(QLatin1StringView key, const QVariant &like, const QStringList &words = {},
-                   Presence presence = Presence::Required)
+    /// Returns the value of `key`, or an invalid QVariant if the key is absent. Records an error if
+    /// the type differs from that of `prototype`, or if a non-empty `allowedValues` lacks the
+    /// value.
+    QVariant value(QLatin1StringView key, const QVariant &prototype,
+                   const QStringList &allowedValues = {}, Presence presence = Presence::Required)
     {
         const JsonNode *node = find(key, presence);
         if (node == nullptr)
             return {};
-        switch (like.typeId()) {
+        switch (prototype.typeId()) {
         case QMetaType::Int:
-            return numberOf(key, *node);
+            return readNumber(key, *node);
         case QMetaType::Bool:
             if (node->kind != JsonNode::Kind::Bool)
-                refuse(key, *node, Text::tr("must be true or false"));
-            return node->flag;
+                recordKeyError(key, *node, Text::tr("must be true or false"));
+            return node->boolean;
         case QMetaType::QStringList:
-            return textsOf(key, words);
+            return readTextList(key, allowedValues);
         default:
-            if (!words.isEmpty() && !words.contains(textOf(key, *node)))
-                refuse(key, *node,
-                       Text::tr("\"%1\" is not valid; use %2").arg(node->text, listOf(words)));
-            return textOf(key, *node);
+            if (!allowedValues.isEmpty() && !allowedValues.contains(readText(key, *node)))
+                recordKeyError(key, *node,
+                               Text::tr("\"%1\" is not valid; use %2")
+                                   .arg(node->text, formatAlternatives(allowedValues)));
+            return readText(key, *node);
         }
     }
-    void setting(const Setting &setting, void *part, Presence presence)
+    void readSetting(const Setting &setting, void *part, Presence presence)
     {
-        const SettingMember &member = setting.of;
-        const QVariant found = value(setting.key, member.read(part),
-                                     member.words ? member.words() : QStringList(), presence);
+        const SettingAccessor &accessor = setting.accessor;
+        const QVariant found =
+            value(setting.key, accessor.read(part),
+                  accessor.allowedValues ? accessor.allowedValues() : QStringList(), presence);
         if (found.isValid())
-            member.write(part, found);
+            accessor.write(part, found);
     }
     void settings(auto &part)
     {
-        const SettingMember &kind = settingsOf(part).front().of;
-        for (const Setting &each : settingsOf(part)) {
-            const bool isNeeded =
-                each.presence == Presence::OfFirstKind && kind.read(&part) == kind.words().first();
-            setting(each, &part, isNeeded ? Presence::Required : each.presence);
+        const SettingAccessor &kind = settingsOf(part).front().accessor;
+        for (const Setting &setting : settingsOf(part)) {
+            const bool isRequired = setting.presence == Presence::RequiredForFirstKind &&
+                                    kind.read(&part) == kind.allowedValues().first();
+            readSetting(setting, &part, isRequired ? Presence::Required : setting.presence);
         }
     }
 
-    void table(QLatin1StringView key, QList<HostEntry> &entries)
+    void hostTable(QLatin1StringView key, QList<HostEntry> &entries)
     {
         const JsonNode *node = find(key, Presence::Optional);
         if (node == nullptr)
             return;
-        ObjectReader in(m_reader, *node, below(m_path, key));
+        ObjectReader reader(m_reader, *node, childPath(m_path, key));
         for (const JsonMember &entry : node->members)
-            entries.append({entry.key, in.textOf(entry.key, entry.value)});
+            entries.append({entry.key, reader.readText(entry.key, entry.value)});
     }
     void object(QLatin1StringView key, auto &part, Presence presence = Presence::Required)
     {
-        read(key, part, presence, [](auto &at, auto &of) { visitPart(at, of); });
+        readObject(key, part, presence,
+                   [](auto &reader, auto &target) { visitPart(reader, target); });
     }
-    void object(QLatin1StringView key, auto &part, auto fields)
+    void object(QLatin1StringView key, auto &part, auto readFields)
     {
-        read(key, part, Presence::Required, fields);
+        readObject(key, part, Presence::Required, readFields);
     }
-    /// Objects by name, in the order of the file; one at least.
+    /// Reads a JSON object that maps names to parts, in file order. Records an error if it is
+    /// empty.
     template <typename Part>
-    void named(QLatin1StringView key, QList<Part> &parts)
+    void namedObjects(QLatin1StringView key, QList<Part> &parts)
     {
         const JsonNode *node = find(key, Presence::Required);
         if (node == nullptr)
             return;
-        const ObjectReader in(m_reader, *node, path(key));
+        const ObjectReader reader(m_reader, *node, path(key));
         if (node->members.empty())
-            refuse(key, *node, Text::tr("must contain at least one"));
+            recordKeyError(key, *node, Text::tr("must contain at least one"));
         else
             parts.clear();
-        static const QRegularExpression plain(u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,60}\\z"_s);
+        static const QRegularExpression validName(u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,60}\\z"_s);
         for (const JsonMember &entry : node->members) {
-            if (!plain.match(entry.key).hasMatch())
-                refuse(key, *node,
-                       Text::tr("use only letters, digits, - and _, not \"%1\"").arg(entry.key));
-            ObjectReader of(m_reader, entry.value, below(path(key), entry.key));
+            if (!validName.match(entry.key).hasMatch())
+                recordKeyError(
+                    key, *node,
+                    Text::tr("use only letters, digits, - and _, not \"%1\"").arg(entry.key));
+            ObjectReader partReader(m_reader, entry.value, childPath(path(key), entry.key));
             Part &part = parts.emplaceBack();
             part.name = entry.key;
-            visitPart(of, part);
-            part.unknown = of.unknown();
+            visitPart(partReader, part);
+            part.unknownKeys = partReader.unknownKeys();
         }
     }
     template <typename Part>
@@ -144,42 +152,45 @@ public:
     {
         const std::vector<JsonNode> &nodes = items(key, Presence::Required);
         if (nodes.size() > kMaxNodes)
-            refuse(key, nodes[kMaxNodes],
-                   Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
+            recordKeyError(key, nodes[kMaxNodes],
+                           Text::tr("a cluster can have at most %1 nodes").arg(kMaxNodes));
         for (const JsonNode &node : nodes) {
-            ObjectReader in(m_reader, node, below(path(key), QString::number(parts.size())));
-            visitPart(in, parts.emplaceBack());
-            parts.last().unknown = in.unknown();
+            ObjectReader reader(m_reader, node,
+                                childPath(path(key), QString::number(parts.size())));
+            visitPart(reader, parts.emplaceBack());
+            parts.last().unknownKeys = reader.unknownKeys();
         }
     }
 
-    /// The members that no field has asked for.
-    QJsonObject unknown() const
+    /// Returns the members of the JSON object that have not been read.
+    QJsonObject unknownKeys() const
     {
-        QJsonObject rest;
+        QJsonObject unreadMembers;
         for (const JsonMember &entry : m_object ? m_object->members : std::vector<JsonMember>())
-            if (!m_known.contains(entry.key))
-                rest.insert(entry.key, entry.value.toJsonValue());
-        return rest;
+            if (!m_requestedKeys.contains(entry.key))
+                unreadMembers.insert(entry.key, entry.value.toJsonValue());
+        return unreadMembers;
     }
 
-    void refuse(const QString &key, const JsonNode &node, const QString &reason)
+    void recordKeyError(const QString &key, const JsonNode &node, const QString &reason)
     {
         m_reader.refuse(path(key), node.line, reason);
     }
 
 private:
-    QString path(const QString &key) const { return below(m_path, key); }
+    QString path(const QString &key) const { return childPath(m_path, key); }
 
-    static QString listOf(QStringList words)
+    static QString formatAlternatives(QStringList allowedValues)
     {
-        const QString last = u'"' + words.takeLast() + u'"';
-        return words.isEmpty() ? last : u'"' + words.join(u"\", \""_s) + u"\" or "_s + last;
+        const QString last = u'"' + allowedValues.takeLast() + u'"';
+        return allowedValues.isEmpty()
+                   ? last
+                   : u'"' + allowedValues.join(u"\", \""_s) + u"\" or "_s + last;
     }
 
     const JsonNode *find(const QString &key, Presence presence)
     {
-        m_known.insert(key);
+        m_requestedKeys.insert(key);
         if (m_object == nullptr)
             return nullptr;
         const JsonMember *entry = m_object->member(key);
@@ -187,80 +198,81 @@ private:
             m_reader.refuse(path(key), m_line, Text::tr("is missing"));
         return entry == nullptr ? nullptr : &entry->value;
     }
-    QString textOf(const QString &key, const JsonNode &node)
+    QString readText(const QString &key, const JsonNode &node)
     {
         if (node.kind != JsonNode::Kind::Text)
-            refuse(key, node, Text::tr("must be text in quotes"));
+            recordKeyError(key, node, Text::tr("must be text in quotes"));
         return node.text;
     }
-    int numberOf(const QString &key, const JsonNode &node)
+    int readNumber(const QString &key, const JsonNode &node)
     {
         if (node.kind != JsonNode::Kind::Integer)
-            refuse(key, node, Text::tr("must be a whole number"));
+            recordKeyError(key, node, Text::tr("must be a whole number"));
         else if (!std::in_range<int>(node.integer))
-            refuse(key, node, Text::tr("is out of range"));
+            recordKeyError(key, node, Text::tr("is out of range"));
         return int(node.integer);
     }
-    QStringList textsOf(const QString &key, const QStringList &words)
+    QStringList readTextList(const QString &key, const QStringList &allowedValues)
     {
         QStringList texts;
         for (const JsonNode &item : items(key, Presence::Optional)) {
-            const QString at = below(key, QString::number(texts.size()));
-            if (!words.isEmpty() && !words.contains(item.text))
-                refuse(at, item, Text::tr("must be %1").arg(listOf(words)));
-            texts.append(textOf(at, item));
+            const QString keyPath = childPath(key, QString::number(texts.size()));
+            if (!allowedValues.isEmpty() && !allowedValues.contains(item.text))
+                recordKeyError(keyPath, item,
+                               Text::tr("must be %1").arg(formatAlternatives(allowedValues)));
+            texts.append(readText(keyPath, item));
         }
         return texts;
     }
     const std::vector<JsonNode> &items(const QString &key, Presence presence)
     {
-        static const std::vector<JsonNode> none;
+        static const std::vector<JsonNode> noItems;
         const JsonNode *node = find(key, presence);
         if (node != nullptr && node->kind != JsonNode::Kind::Array)
-            refuse(key, *node, Text::tr("must be a list [...]"));
-        return node == nullptr ? none : node->items;
+            recordKeyError(key, *node, Text::tr("must be a list [...]"));
+        return node == nullptr ? noItems : node->items;
     }
-    void read(QLatin1StringView key, auto &part, Presence presence, auto fields)
+    void readObject(QLatin1StringView key, auto &part, Presence presence, auto readFields)
     {
-        static const JsonNode empty = JsonNode::ofKind(JsonNode::Kind::Object);
+        static const JsonNode empty = JsonNode::withKind(JsonNode::Kind::Object);
         const JsonNode *node = find(key, presence);
         if (node == nullptr && presence != Presence::Required)
             return;
-        ObjectReader in(m_reader, node == nullptr ? empty : *node, path(key));
-        fields(in, part);
-        part.unknown = in.unknown();
+        ObjectReader reader(m_reader, node == nullptr ? empty : *node, path(key));
+        readFields(reader, part);
+        part.unknownKeys = reader.unknownKeys();
     }
 
     PlanReader &m_reader;
     QString m_path;
     const JsonNode *m_object;
     int m_line;
-    QSet<QString> m_known;
+    QSet<QString> m_requestedKeys;
 };
 
-/// Keys that stand twice would lose a value; keys of passwords must not be there at all. In
-/// `hosts` the keys are names that the user chose, and validate() tells of double ones.
+/// Records an error for any duplicate key, which would lose a value, and for any password key.
+/// Skips the "hosts" object: its keys are host names, and validate() reports duplicates among them.
 void checkKeys(PlanReader &reader, const JsonNode &node, const QString &path)
 {
-    QSet<QString> seen;
+    QSet<QString> seenKeys;
     for (const JsonMember &entry : node.members) {
-        const QString at = below(path, entry.key);
-        if (seen.contains(entry.key))
-            reader.refuse(at, entry.line, Text::tr("duplicate key"));
-        seen.insert(entry.key);
+        const QString keyPath = childPath(path, entry.key);
+        if (seenKeys.contains(entry.key))
+            reader.refuse(keyPath, entry.line, Text::tr("duplicate key"));
+        seenKeys.insert(entry.key);
         if (entry.key.contains("password"_L1, Qt::CaseInsensitive))
             reader.refuse(
-                at, entry.line,
+                keyPath, entry.line,
                 Text::tr(
                     "a plan cannot contain a password; use --secrets FILE or the environment"));
-        if (at != "hosts"_L1)
-            checkKeys(reader, entry.value, at);
+        if (keyPath != "hosts"_L1)
+            checkKeys(reader, entry.value, keyPath);
     }
     for (std::size_t i = 0; i < node.items.size(); ++i)
-        checkKeys(reader, node.items[i], below(path, QString::number(i)));
+        checkKeys(reader, node.items[i], childPath(path, QString::number(i)));
 }
 
-/// The version of the file.
+/// Checks the "format" and "version" keys and returns the format version of the plan file.
 int readFormat(ObjectReader &root, const JsonNode &tree)
 {
     root.value("format"_L1, QString(), {u"das-setup-plan"_s});
@@ -268,10 +280,10 @@ int readFormat(ObjectReader &root, const JsonNode &tree)
     const QVariant found = root.value("version"_L1, kVersion);
     const int version = found.isValid() ? found.toInt() : kVersion;
     if (version < 1 || version > kVersion)
-        root.refuse(u"version"_s, tree.member(u"version")->value,
-                    Text::tr("%1 is not supported; this program supports versions up to %2")
-                        .arg(version)
-                        .arg(kVersion));
+        root.recordKeyError(u"version"_s, tree.member(u"version")->value,
+                            Text::tr("%1 is not supported; this program supports versions up to %2")
+                                .arg(version)
+                                .arg(kVersion));
     return version;
 }
 
@@ -280,7 +292,7 @@ void readNamesOfVersion1(ObjectReader &names, ClusterPlan &plan)
     const QString server = plan.connection().name;
     for (const SharedDatabase &shared : sharedDatabases()) {
         Database &database = plan.databases.*shared.member;
-        const Presence presence = shared.counts(plan) ? Presence::Required : Presence::Optional;
+        const Presence presence = shared.isNeededBy(plan) ? Presence::Required : Presence::Optional;
         if (shared.presence == Presence::Required || shared.holdsEvents)
             database.name = names.value(shared.key, QString(), {}, presence).toString();
         if (!database.name.isEmpty())
@@ -289,61 +301,68 @@ void readNamesOfVersion1(ObjectReader &names, ClusterPlan &plan)
     plan.databases.local.connection = server;
 }
 
-/// Version 1 knew one server, called as its kind is, with a name for each database.
+/// Reads format version 1, which has a single server under the key "mysql" and only a name for each
+/// database.
 void readVersion1(ObjectReader &root, ClusterPlan &plan)
 {
     const QLatin1StringView server = defaultDatabaseType().name;
     root.settings(plan);
-    root.object(server, plan.connection(), [&plan, server](ObjectReader &in, auto &connection) {
+    root.object(server, plan.connection(), [&plan, server](ObjectReader &reader, auto &connection) {
         connection.name = server;
-        for (const Setting &setting : settingsOf(connection).subspan(1)) { // behind the type
+        // Skip the first setting, "type", which version 1 does not have.
+        for (const Setting &setting : settingsOf(connection).subspan(1)) {
             if (setting.presence != Presence::IfSet)
-                in.setting(setting, &connection, setting.presence);
+                reader.readSetting(setting, &connection, setting.presence);
         }
-        in.object("databases"_L1, plan.databases,
-                  [&plan](ObjectReader &names, auto &) { readNamesOfVersion1(names, plan); });
+        reader.object("databases"_L1, plan.databases,
+                      [&plan](ObjectReader &names, auto &) { readNamesOfVersion1(names, plan); });
     });
-    visitLaterParts(root, plan);
+    visitPartsAfterDatabases(root, plan);
 }
 
-/// A database on a connection that is not there would lie on another server without a word.
+/// Records an error if a database names a connection that does not exist. Such a database would
+/// otherwise silently use the first connection.
 void checkConnections(PlanReader &reader, const JsonNode &tree, const ClusterPlan &plan)
 {
     const JsonMember *databases = tree.member(u"databases"_s);
     for (const JsonMember &purpose :
          databases ? databases->value.members : std::vector<JsonMember>()) {
-        const JsonMember *named = purpose.value.member(u"connection"_s);
-        QStringList known;
+        const JsonMember *connectionMember = purpose.value.member(u"connection"_s);
+        QStringList connectionNames;
         for (const DatabaseConnection &connection : plan.connections)
-            known.append(connection.name);
-        if (named != nullptr && !named->value.text.isEmpty() && !known.contains(named->value.text))
-            reader.refuse(u"databases/%1/connection"_s.arg(purpose.key), named->value.line,
+            connectionNames.append(connection.name);
+        if (connectionMember != nullptr && !connectionMember->value.text.isEmpty() &&
+            !connectionNames.contains(connectionMember->value.text))
+            reader.refuse(u"databases/%1/connection"_s.arg(purpose.key),
+                          connectionMember->value.line,
                           Text::tr("\"%1\" is not valid; use %2")
-                              .arg(named->value.text, known.join(u", "_s)));
+                              .arg(connectionMember->value.text, connectionNames.join(u", "_s)));
     }
 }
 
-/// Texts that only one form of has a meaning to the products (facts: files, values).
-void checkForms(PlanReader &reader, const JsonNode &tree)
+/// Records an error for text values that lack the only format that the products accept
+/// (facts: files, values).
+void checkValueFormats(PlanReader &reader, const JsonNode &tree)
 {
-    struct Form {
+    struct ValueFormat {
         QLatin1StringView part;
         QLatin1StringView key;
-        bool (*fits)(const QString &value);
+        bool (*isValid)(const QString &value);
         QLatin1StringView example;
     };
     constexpr auto isPath = [](const QString &value) { return value.startsWith(u'/'); };
-    constexpr std::array kForms{
-        Form{"spark"_L1, "master"_L1, isExternalSpark, "spark://host:port"_L1},
-        Form{"registry"_L1, "configPath"_L1, isPath, "/_system/config"_L1},
-        Form{"eventStore"_L1, "znodeParent"_L1, isPath, "/hbase"_L1}};
-    for (const Form &form : kForms) {
-        const JsonMember *part = tree.member(QString(form.part));
-        const JsonMember *value = part == nullptr ? nullptr : part->value.member(QString(form.key));
-        if (value != nullptr && !form.fits(value->value.text))
-            reader.refuse(below(form.part, form.key), value->value.line,
+    constexpr std::array kValueFormats{
+        ValueFormat{"spark"_L1, "master"_L1, isExternalSpark, "spark://host:port"_L1},
+        ValueFormat{"registry"_L1, "configPath"_L1, isPath, "/_system/config"_L1},
+        ValueFormat{"eventStore"_L1, "znodeParent"_L1, isPath, "/hbase"_L1}};
+    for (const ValueFormat &format : kValueFormats) {
+        const JsonMember *part = tree.member(QString(format.part));
+        const JsonMember *value =
+            part == nullptr ? nullptr : part->value.member(QString(format.key));
+        if (value != nullptr && !format.isValid(value->value.text))
+            reader.refuse(childPath(format.part, format.key), value->value.line,
                           Text::tr("\"%1\" is not valid; use %2")
-                              .arg(value->value.text, u'"' + form.example + u'"'));
+                              .arg(value->value.text, u'"' + format.example + u'"'));
     }
 }
 
@@ -359,16 +378,17 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     ObjectReader root(reader, *tree, {});
     const int version = readFormat(root, *tree);
     ClusterPlan plan;
-    root.object("eventStore"_L1, plan.eventStore); // which databases must be there depends on it
+    // Read the event store first, because its kind determines which databases are required.
+    root.object("eventStore"_L1, plan.eventStore);
     if (version == 1)
         readVersion1(root, plan);
     else
         visitPart(root, plan);
     if (version > 1) {
         checkConnections(reader, *tree, plan);
-        checkForms(reader, *tree);
+        checkValueFormats(reader, *tree);
     }
-    plan.unknown = root.unknown();
+    plan.unknownKeys = root.unknownKeys();
     if (reader.error())
         return tl::unexpected(*reader.error());
     return plan;

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Converts between a ClusterPlan and the JSON of a .dasplan file. The wizard and the command line
+/// both load and save plans through these functions.
 #include "plan/clusterplan.h"
 #include "support/result.h"
 
@@ -7,11 +10,14 @@
 
 namespace das {
 
-/// Reads a plan file. `file` is named in errors, which give the key's path
-/// ("nodes/0/port") and its line: broken JSON, a missing or mistyped key, an unknown version.
+/// Parses the contents of a plan file. Fails on invalid JSON, a missing or duplicate key, a value
+/// of the wrong type or form, a password key, or an unsupported format version.
+///
+/// The error contains `file`, the line number and the path of the key, such as "nodes/0/port".
 Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file);
 
-/// The plan file, keys in the order of settings.cpp, unknown keys after the known ones.
+/// Serializes the plan as UTF-8 JSON. The keys follow the order of the tables in settings.cpp, and
+/// unrecognized keys come last in each object.
 QByteArray planToJson(const ClusterPlan &plan);
 
 } // namespace das

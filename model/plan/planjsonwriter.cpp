@@ -14,12 +14,13 @@ namespace das {
 
 namespace {
 
-/// Writes JSON in the order of the calls; QJsonDocument would sort the keys.
+/// Writes a plan as JSON, as a visitor for visitPart(). It keeps the keys in call order, whereas
+/// QJsonDocument would sort them.
 class PlanWriter {
 public:
     PlanWriter() { m_writer.SetIndent(' ', 2); }
 
-    void key(const QString &name)
+    void writeKey(const QString &name)
     {
         const QByteArray utf8 = name.toUtf8();
         m_writer.Key(utf8.constData(), rapidjson::SizeType(utf8.size()));
@@ -40,31 +41,32 @@ public:
     }
     void write(const QJsonValue &json);
 
-    void value(const QString &name, const auto &value)
+    void writeMember(const QString &name, const auto &value)
     {
-        key(name);
+        writeKey(name);
         write(value);
     }
     template <typename Part>
     void settings(const Part &part)
     {
-        static const Part usual;
+        static const Part defaults;
         for (const Setting &setting : settingsOf(part)) {
-            const QVariant found = setting.of.read(&part);
-            if (setting.presence == Presence::IfSet && found == setting.of.read(&usual))
+            const QVariant currentValue = setting.accessor.read(&part);
+            if (setting.presence == Presence::IfSet &&
+                currentValue == setting.accessor.read(&defaults))
                 continue;
-            if (found.typeId() == QMetaType::QStringList)
-                value(setting.key, found.toStringList());
+            if (currentValue.typeId() == QMetaType::QStringList)
+                writeMember(setting.key, currentValue.toStringList());
             else
-                value(setting.key, QJsonValue::fromVariant(found));
+                writeMember(setting.key, QJsonValue::fromVariant(currentValue));
         }
     }
-    void table(QLatin1StringView name, const QList<HostEntry> &entries)
+    void hostTable(QLatin1StringView name, const QList<HostEntry> &entries)
     {
-        key(name);
+        writeKey(name);
         m_writer.StartObject();
         for (const HostEntry &entry : entries)
-            value(entry.name, entry.address);
+            writeMember(entry.name, entry.address);
         m_writer.EndObject();
     }
     template <typename Part>
@@ -72,12 +74,12 @@ public:
     {
         if (presence == Presence::IfSet && part == Part())
             return;
-        key(name);
+        writeKey(name);
         writeObject(part);
     }
-    void named(QLatin1StringView name, const auto &parts)
+    void namedObjects(QLatin1StringView name, const auto &parts)
     {
-        key(name);
+        writeKey(name);
         m_writer.StartObject();
         for (const auto &part : parts)
             object(part.name, part);
@@ -85,20 +87,21 @@ public:
     }
     void list(QLatin1StringView name, const auto &parts)
     {
-        key(name);
+        writeKey(name);
         m_writer.StartArray();
         for (const auto &part : parts)
             writeObject(part);
         m_writer.EndArray();
     }
 
-    /// `head` comes first, and the keys that this version does not know last.
-    void writeObject(const auto &part, const QJsonObject &head = {})
+    /// Writes `part` as a JSON object: first `leadingMembers`, then the settings, then unrecognized
+    /// keys.
+    void writeObject(const auto &part, const QJsonObject &leadingMembers = {})
     {
         m_writer.StartObject();
-        writeMembers(head);
+        writeMembers(leadingMembers);
         visitPart(*this, part);
-        writeMembers(part.unknown);
+        writeMembers(part.unknownKeys);
         m_writer.EndObject();
     }
 
@@ -111,7 +114,7 @@ private:
     void writeMembers(const QJsonObject &members)
     {
         for (auto entry = members.begin(); entry != members.end(); ++entry)
-            value(entry.key(), QJsonValue(entry.value()));
+            writeMember(entry.key(), QJsonValue(entry.value()));
     }
 
     rapidjson::StringBuffer m_buffer;
@@ -155,9 +158,9 @@ void PlanWriter::write(const QJsonValue &json)
 
 QByteArray planToJson(const ClusterPlan &plan)
 {
-    PlanWriter out;
-    out.writeObject(plan, {{u"format"_s, u"das-setup-plan"_s}, {u"version"_s, 2}});
-    return out.bytes();
+    PlanWriter writer;
+    writer.writeObject(plan, {{u"format"_s, u"das-setup-plan"_s}, {u"version"_s, 2}});
+    return writer.bytes();
 }
 
 } // namespace das

@@ -4,71 +4,77 @@ namespace das {
 
 namespace {
 
-constexpr Setting kHostAddress{
+constexpr Setting kHostAddressSetting{
     .key = {},
-    .of = {
+    .accessor = {
         [](const void *entry) { return QVariant(static_cast<const HostEntry *>(entry)->address); },
         [](void *entry, const QVariant &value) {
             static_cast<HostEntry *>(entry)->address = value.toString();
         }}};
 
-/// Calls `use(where, setting, part)` for each value; with `only`, for the one of that key.
-template <typename Use>
+/// A visitor for visitPart() that calls `callback(planKey, setting, part)` for each value of a
+/// plan. If `keyFilter` is not empty, only the value with that plan key is visited.
+template <typename Callback>
 class ValueVisitor {
 public:
-    ValueVisitor(QString only, Use use) : m_only(std::move(only)), m_use(use) {}
+    ValueVisitor(QString keyFilter, Callback callback)
+        : m_keyFilter(std::move(keyFilter)),
+          m_callback(callback)
+    {
+    }
 
     void settings(auto &part)
     {
         for (const Setting &setting : settingsOf(part))
-            tell(m_path + setting.key, setting, &part);
+            visitValue(m_path + setting.key, setting, &part);
     }
-    void table(QLatin1StringView key, auto &entries)
+    void hostTable(QLatin1StringView key, auto &entries)
     {
         for (auto &entry : entries)
-            tell(key + u'/' + entry.name, kHostAddress, &entry);
+            visitValue(key + u'/' + entry.name, kHostAddressSetting, &entry);
     }
     void object(const QString &key, auto &part, Presence /*presence*/ = {})
     {
-        const QString outer = std::exchange(m_path, m_path + key + u'/');
-        if (m_only.isEmpty() || m_only.startsWith(m_path))
+        const QString parentPath = std::exchange(m_path, m_path + key + u'/');
+        if (m_keyFilter.isEmpty() || m_keyFilter.startsWith(m_path))
             visitPart(*this, part);
-        m_path = outer;
+        m_path = parentPath;
     }
     void list(QLatin1StringView key, auto &parts)
     {
-        const qsizetype wanted = m_only.section(u'/', 1, 1).toInt();
+        const qsizetype wantedIndex = m_keyFilter.section(u'/', 1, 1).toInt();
         for (qsizetype i = 0; i < parts.size(); ++i) {
-            if (m_only.isEmpty() || i == wanted)
+            if (m_keyFilter.isEmpty() || i == wantedIndex)
                 object(key + u'/' + QString::number(i), parts[i]);
         }
     }
-    void named(QLatin1StringView key, auto &parts)
+    void namedObjects(QLatin1StringView key, auto &parts)
     {
-        if (m_only.startsWith(key + u"/*/"_s))
+        if (m_keyFilter.startsWith(key + u"/*/"_s))
             return object(key + u"/*"_s, parts.first());
         for (auto &part : parts)
             object(key + u'/' + part.name, part);
     }
 
 private:
-    void tell(const QString &where, const Setting &setting, auto *part)
+    void visitValue(const QString &planKey, const Setting &setting, auto *part)
     {
-        if (m_only.isEmpty() || m_only == where)
-            m_use(where, setting, part);
+        if (m_keyFilter.isEmpty() || m_keyFilter == planKey)
+            m_callback(planKey, setting, part);
     }
 
-    QString m_only;
-    Use m_use;
+    QString m_keyFilter;
+    Callback m_callback;
     QString m_path;
 };
 
-QList<PlanValue> valuesUnder(const ClusterPlan &plan, const QString &only)
+QList<PlanValue> collectValues(const ClusterPlan &plan, const QString &keyFilter)
 {
     QList<PlanValue> values;
-    ValueVisitor visitor(only, [&](const QString &where, const Setting &setting, const void *part) {
-        values.append({where, &setting, setting.of.read(part)});
-    });
+    ValueVisitor visitor(keyFilter,
+                         [&](const QString &planKey, const Setting &setting, const void *part) {
+                             values.append({planKey, &setting, setting.accessor.read(part)});
+                         });
     visitPart(visitor, plan);
     return values;
 }
@@ -77,56 +83,56 @@ QList<PlanValue> valuesUnder(const ClusterPlan &plan, const QString &only)
 
 bool PlanValue::isText() const
 {
-    return setting->of.words == nullptr &&
+    return setting->accessor.allowedValues == nullptr &&
            (value.typeId() == QMetaType::QString || value.typeId() == QMetaType::QStringList);
 }
 
 QList<PlanValue> valuesOf(const ClusterPlan &plan)
 {
-    return valuesUnder(plan, {});
+    return collectValues(plan, {});
 }
 
-std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &where)
+std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey)
 {
-    const QList<PlanValue> found = where.isEmpty() ? QList<PlanValue>() : valuesUnder(plan, where);
+    const QList<PlanValue> found =
+        planKey.isEmpty() ? QList<PlanValue>() : collectValues(plan, planKey);
     return found.isEmpty() ? std::nullopt : std::optional(found.last());
 }
 
-void setValueAt(ClusterPlan &plan, const QString &where, const QVariant &value)
+void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value)
 {
-    ValueVisitor visitor(where, [&](const QString & /*where*/, const Setting &setting, void *part) {
-        setting.of.write(part, value);
-    });
-    if (!where.isEmpty())
+    ValueVisitor visitor(planKey, [&](const QString & /*planKey*/, const Setting &setting,
+                                      void *part) { setting.accessor.write(part, value); });
+    if (!planKey.isEmpty())
         visitPart(visitor, plan);
 }
 
-const Setting *settingAt(const QString &where)
+const Setting *settingAt(const QString &planKey)
 {
     ClusterPlan plan;
     plan.nodes.append(NodePlan());
-    const QString key = where.section(u'/', -1);
+    const QString key = planKey.section(u'/', -1);
     const std::optional<PlanValue> found =
-        valueAt(plan, where.startsWith("nodes/"_L1)         ? u"nodes/0/"_s + key
-                      : where.startsWith("connections/"_L1) ? u"connections/*/"_s + key
-                                                            : where);
+        valueAt(plan, planKey.startsWith("nodes/"_L1)         ? u"nodes/0/"_s + key
+                      : planKey.startsWith("connections/"_L1) ? u"connections/*/"_s + key
+                                                              : planKey);
     return found ? found->setting : nullptr;
 }
 
-QString textOf(const QVariant &value)
+QString valueToText(const QVariant &value)
 {
     return value.typeId() == QMetaType::QStringList ? value.toStringList().join(u',')
                                                     : value.toString();
 }
 
-QVariant valueOfText(const QString &text, const PlanValue &like)
+QVariant valueFromText(const QString &text, const PlanValue &prototype)
 {
-    switch (like.value.typeId()) {
+    switch (prototype.value.typeId()) {
     case QMetaType::Bool:
         return text == "true"_L1;
     case QMetaType::Int: {
-        if (text.isEmpty() && like.setting->presence == Presence::IfSet)
-            return like.value;
+        if (text.isEmpty() && prototype.setting->presence == Presence::IfSet)
+            return prototype.value;
         bool isNumber = false;
         const int number = text.trimmed().toInt(&isNumber);
         return isNumber ? QVariant(number) : QVariant();
@@ -138,8 +144,9 @@ QVariant valueOfText(const QString &text, const PlanValue &like)
         return items;
     }
     default:
-        return like.isText() || like.setting->of.words().contains(text) ? QVariant(text)
-                                                                        : QVariant();
+        return prototype.isText() || prototype.setting->accessor.allowedValues().contains(text)
+                   ? QVariant(text)
+                   : QVariant();
     }
 }
 

@@ -1,38 +1,44 @@
 #pragma once
 
+/// \file
+/// Reads, writes and compares the values of a plan by plan key, for forms, validation rules and the
+/// import. A plan key is a path such as "spark/masterCount", "nodes/1/port" or "hosts/hadoop1". The
+/// wildcard in "connections/*/host" selects the first connection.
 #include "plan/settings.h"
 
 namespace das {
 
-// The values of a plan by their keys: "spark/masterCount", "nodes/1/port", "hosts/hadoop1".
-// "connections/*/host" is of the first connection.
-
+/// One value of a plan, with its plan key and the description of its setting.
 struct PlanValue {
-    QString where;
-    const Setting *setting = nullptr; ///< never nullptr
+    QString key;
+    const Setting *setting = nullptr; ///< The setting that the value belongs to.
     QVariant value;
 
-    /// Whether it is a text or a list of texts that people enter, not one of a few words.
+    /// Returns true if the value is free text or a list of free texts, rather than a number, a
+    /// boolean or a keyword from a fixed set.
     bool isText() const;
 };
 
-/// All values, in the order of the plan file.
+/// Returns all values of the plan, in the order of the plan file.
 QList<PlanValue> valuesOf(const ClusterPlan &plan);
 
-/// nullopt if the plan has no such key.
-std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &where);
+/// Returns the value at `planKey`, or std::nullopt if the plan has no such key.
+std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey);
 
-/// `value` has the type of the one that is there. Nothing changes if the plan has no such key.
-void setValueAt(ClusterPlan &plan, const QString &where, const QVariant &value);
+/// Sets the value at `planKey`. `value` must have the same type as the current value. Does nothing
+/// if the plan has no such key.
+void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value);
 
-/// The setting of a key, whatever node or connection that names; nullptr if there is none.
-const Setting *settingAt(const QString &where);
+/// Returns the setting that `planKey` refers to, ignoring any node index or connection name in the
+/// key. Returns nullptr if there is no such setting.
+const Setting *settingAt(const QString &planKey);
 
-/// A value as configuration files have it: a number in digits, "true" or "false", a list with
-/// commas.
-QString textOf(const QVariant &value);
+/// Formats a plan value for a configuration file: a decimal number, "true" or "false", plain text,
+/// or a comma-separated list.
+QString valueToText(const QVariant &value);
 
-/// The way back, for a value of the type of `like`. Invalid if `text` is not such a value.
-QVariant valueOfText(const QString &text, const PlanValue &like);
+/// Converts `text` to the type of `prototype`, as the inverse of valueToText(). Returns an invalid
+/// QVariant if the text is not a valid number or an allowed keyword.
+QVariant valueFromText(const QString &text, const PlanValue &prototype);
 
 } // namespace das

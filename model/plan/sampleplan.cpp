@@ -58,23 +58,24 @@ QList<NodePlan> sampleNodes(Pattern pattern)
     return {};
 }
 
-/// "das", "ei", "am", "is" or "esb".
-QString productKey(const QString &productId)
+/// Returns the short product name in `productId`: "das", "ei", "am", "is" or "esb".
+QString shortProductName(const QString &productId)
 {
     return productId.section(u'-', 0, 0).mid(4);
 }
 
-bool isAnalyticsServer(const QString &productId)
+bool isDasProduct(const QString &productId)
 {
-    return productKey(productId) == "das"_L1;
+    return shortProductName(productId) == "das"_L1;
 }
 
-/// The node's values follow its id, as in the guide.
-NodePlan completed(NodePlan node, const QString &productId)
+/// Returns `node` with host names, database and installation folder derived from its ID, following
+/// the naming in WSO2's guide.
+NodePlan withDerivedValues(NodePlan node, const QString &productId)
 {
-    const QString prefix = productKey(productId);
-    // That of the pack (facts: ports, port offset).
-    node.portOffset = isAnalyticsServer(productId) ? 0 : 1;
+    const QString prefix = shortProductName(productId);
+    // Use the default port offset of the product pack (facts: ports, port offset).
+    node.portOffset = isDasProduct(productId) ? 0 : 1;
     node.hostName = node.id + u".example.com"_s;
     node.managementHostName = u"mgt."_s + node.hostName;
     node.database = prefix + node.id;
@@ -90,9 +91,9 @@ void addDatabases(ClusterPlan &plan)
     connection.user = u"root"_s;
     changeType(connection, defaultDatabaseType());
     for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.counts(plan))
+        if (shared.isNeededBy(plan))
             plan.databases.*
-                shared.member = {.connection = connection.name, .name = shared.usualName};
+                shared.member = {.connection = connection.name, .name = shared.defaultName};
     }
     plan.databases.local.connection = connection.name;
 }
@@ -121,25 +122,25 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
     plan.product = productId;
     plan.pattern = pattern;
     plan.source = productId + u".zip"_s;
-    if (pattern == Pattern::MinimumHa || !isAnalyticsServer(productId)) {
+    if (pattern == Pattern::MinimumHa || !isDasProduct(productId)) {
         plan.eventStore.kind = EventStoreKind::Database;
     } else {
         addHBase(plan);
     }
     addDatabases(plan);
-    plan.registry.configPath = usualConfigPath(productId);
+    plan.registry.configPath = defaultConfigPath(productId);
     for (const NodePlan &node : sampleNodes(pattern))
-        plan.nodes.append(completed(node, productId));
+        plan.nodes.append(withDerivedValues(node, productId));
     plan.deploymentSync.kind = SyncKind::Svn;
     plan.deploymentSync.url =
-        u"http://svn.example.com/svn/"_s + (isAnalyticsServer(productId)
-                                                ? u"das300rc_repo"_s
-                                                : productKey(productId) + u"_analytics_repo"_s);
+        u"http://svn.example.com/svn/"_s +
+        (isDasProduct(productId) ? u"das300rc_repo"_s
+                                 : shortProductName(productId) + u"_analytics_repo"_s);
     plan.deploymentSync.user = u"das"_s;
     plan.deploymentSync.autoCommitNode = plan.nodes.first().id;
-    plan.cluster.domain = isAnalyticsServer(productId)
+    plan.cluster.domain = isDasProduct(productId)
                               ? u"wso2.qa.das.domain"_s
-                              : u"wso2.%1.analytics.domain"_s.arg(productKey(productId));
+                              : u"wso2.%1.analytics.domain"_s.arg(shortProductName(productId));
     plan.spark.masterCount = 2;
     plan.spark.symbolicLink = u"/home/das_symlink"_s;
     return plan;

@@ -2,16 +2,16 @@
 
 namespace das {
 
-Secrets secretsOfEnvironment()
+Secrets secretsFromEnvironment()
 {
     Secrets secrets{{kDatabasePasswordName, qEnvironmentVariable(kDatabasePasswordVariable)},
                     {kSvnPasswordName, qEnvironmentVariable(kSvnPasswordVariable)}};
-    // CI systems give an empty variable where a secret is not set.
+    // CI systems define an empty variable for a secret that is not set, so empty means missing.
     secrets.removeIf([](Secrets::iterator secret) { return secret->isEmpty(); });
     return secrets;
 }
 
-void clearEnvironment()
+void clearPasswordVariables()
 {
     qunsetenv(kDatabasePasswordVariable);
     qunsetenv(kSvnPasswordVariable);

@@ -5,23 +5,25 @@
 
 namespace das {
 
-/// Their names in the secrets file, and wherever one is said to be missing.
+/// The names of the database and Subversion passwords in the secrets file and in error messages.
 inline constexpr QLatin1StringView kDatabasePasswordName{"mysql.password"};
 inline constexpr QLatin1StringView kSvnPasswordName{"svn.password"};
 
-/// The passwords of a plan, by name. They never enter a ClusterPlan, an issue, a log or a diff.
-/// Beside the two above, of which the first is that of the first connection, there are those of
-/// further accounts: "connections.reports.password", "databases.users.password".
+/// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
+/// diff.
+///
+/// kDatabasePasswordName belongs to the first connection. Further database users have names such as
+/// "connections.reports.password" or "databases.users.password".
 using Secrets = QMap<QString, QString>;
 
-/// The variables of the environment that the passwords of a plan come in.
+/// The environment variables that can supply the database and Subversion passwords.
 constexpr const char *kDatabasePasswordVariable = "DAS_SETUP_MYSQL_PASSWORD";
 constexpr const char *kSvnPasswordVariable = "DAS_SETUP_SVN_PASSWORD";
 
-/// The passwords in them; an empty variable is none.
-Secrets secretsOfEnvironment();
+/// Reads the database and Subversion passwords from the environment. Ignores empty variables.
+Secrets secretsFromEnvironment();
 
-/// Takes both variables out of the environment: no program that this one starts gets them.
-void clearEnvironment();
+/// Removes both password variables from the environment, so that child processes cannot read them.
+void clearPasswordVariables();
 
 } // namespace das

@@ -9,67 +9,69 @@ namespace {
 using enum Presence;
 
 template <typename Part, typename Value>
-const Value &memberIn(const void *part, Value Part::*member)
+const Value &memberOfPart(const void *part, Value Part::*member)
 {
     return static_cast<const Part *>(part)->*member;
 }
 
 template <typename Part, typename Value>
-Value &memberIn(void *part, Value Part::*member)
+Value &memberOfPart(void *part, Value Part::*member)
 {
     return static_cast<Part *>(part)->*member;
 }
 
 template <auto member>
-constexpr SettingMember kMember{[](const void *part) { return QVariant(memberIn(part, member)); },
-                                [](void *part, const QVariant &value) {
-                                    auto &place = memberIn(part, member);
-                                    place = value.value<std::remove_reference_t<decltype(place)>>();
-                                }};
+constexpr SettingAccessor kMemberAccessor{
+    [](const void *part) { return QVariant(memberOfPart(part, member)); },
+    [](void *part, const QVariant &value) {
+        auto &target = memberOfPart(part, member);
+        target = value.value<std::remove_reference_t<decltype(target)>>();
+    }};
 
 template <const auto &words>
-QStringList wordsIn()
+QStringList keywordsOf()
 {
-    QStringList all;
-    for (const auto &known : words)
-        all.append(known.word);
-    return all;
+    QStringList keywords;
+    for (const auto &entry : words)
+        keywords.append(entry.word);
+    return keywords;
 }
 
-/// A value that has no word is read as an empty one.
+/// Accesses an enumeration member through its keywords. Reading a value that has no keyword returns
+/// an empty string, and writing an unknown keyword changes nothing.
 template <auto member, const auto &words>
-constexpr SettingMember kChoice{[](const void *part) {
-                                    for (const auto &known : words) {
-                                        if (memberIn(part, member) == known.value)
-                                            return QVariant(QString(known.word));
-                                    }
-                                    return QVariant(QString());
-                                },
-                                [](void *part, const QVariant &word) {
-                                    for (const auto &known : words) {
-                                        if (word.toString() == known.word)
-                                            memberIn(part, member) = known.value;
-                                    }
-                                },
-                                wordsIn<words>};
+constexpr SettingAccessor kKeywordAccessor{[](const void *part) {
+                                               for (const auto &entry : words) {
+                                                   if (memberOfPart(part, member) == entry.value)
+                                                       return QVariant(QString(entry.word));
+                                               }
+                                               return QVariant(QString());
+                                           },
+                                           [](void *part, const QVariant &word) {
+                                               for (const auto &entry : words) {
+                                                   if (word.toString() == entry.word)
+                                                       memberOfPart(part, member) = entry.value;
+                                               }
+                                           },
+                                           keywordsOf<words>};
 
-constexpr SettingMember kNodeRoles{
-    [](const void *node) { return QVariant(roleNames(memberIn(node, &NodePlan::roles))); },
+constexpr SettingAccessor kNodeRolesAccessor{
+    [](const void *node) { return QVariant(roleNames(memberOfPart(node, &NodePlan::roles))); },
     [](void *node, const QVariant &names) {
         for (const Role role : allRoles())
-            memberIn(node, &NodePlan::roles)
+            memberOfPart(node, &NodePlan::roles)
                 .setFlag(role, names.toStringList().contains(roleName(role)));
     },
-    wordsIn<kRoleWords>};
+    keywordsOf<kRoleWords>};
 
-constexpr SettingMember kServerType{
+constexpr SettingAccessor kServerTypeAccessor{
     [](const void *connection) {
-        return QVariant(QString(memberIn(connection, &DatabaseConnection::type)->name));
+        return QVariant(QString(memberOfPart(connection, &DatabaseConnection::type)->name));
     },
     [](void *connection, const QVariant &name) {
-        const auto known = std::ranges::find(databaseTypes(), name.toString(), &DatabaseType::name);
-        if (known != databaseTypes().end())
-            memberIn(connection, &DatabaseConnection::type) = &*known;
+        const auto entry = std::ranges::find(databaseTypes(), name.toString(), &DatabaseType::name);
+        if (entry != databaseTypes().end())
+            memberOfPart(connection, &DatabaseConnection::type) = &*entry;
     },
     [] {
         QStringList names;
@@ -78,56 +80,60 @@ constexpr SettingMember kServerType{
         return names;
     }};
 
-// A new value of the plan is a member in clusterplan.h and a row here.
+// To add a setting to the plan, add a member in clusterplan.h and a row to one of these tables.
 
 constexpr Setting kPlanSettings[]{
-    {.key = "product"_L1, .of = kMember<&ClusterPlan::product>},
-    {.key = "pattern"_L1, .of = kChoice<&ClusterPlan::pattern, kPatternWords>},
-    {.key = "source"_L1, .of = kMember<&ClusterPlan::source>, .presence = Optional},
+    {.key = "product"_L1, .accessor = kMemberAccessor<&ClusterPlan::product>},
+    {.key = "pattern"_L1, .accessor = kKeywordAccessor<&ClusterPlan::pattern, kPatternWords>},
+    {.key = "source"_L1, .accessor = kMemberAccessor<&ClusterPlan::source>, .presence = Optional},
 };
 
 constexpr Setting kConnectionSettings[]{
     {.key = "type"_L1,
-     .of = kServerType,
+     .accessor = kServerTypeAccessor,
      .label = QT_TRANSLATE_NOOP("das", "&Server"),
      .help = QT_TRANSLATE_NOOP(
          "das",
          "The type of database server. It determines the JDBC URL, the driver and the SQL.")},
     {.key = "host"_L1,
-     .of = kMember<&DatabaseConnection::host>,
+     .accessor = kMemberAccessor<&DatabaseConnection::host>,
      .label = QT_TRANSLATE_NOOP("das", "&Host"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The host of the database server in every JDBC URL. All nodes must reach it, so do "
                 "not enter localhost. Separate several fail-over hosts with commas.")},
     {.key = "port"_L1,
-     .of = kMember<&DatabaseConnection::port>,
+     .accessor = kMemberAccessor<&DatabaseConnection::port>,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das", "The port of the database server in every JDBC URL."),
      .minimum = 1},
     {.key = "user"_L1,
-     .of = kMember<&DatabaseConnection::user>,
+     .accessor = kMemberAccessor<&DatabaseConnection::user>,
      .label = QT_TRANSLATE_NOOP("das", "&User"),
      .help = QT_TRANSLATE_NOOP("das", "Needs all privileges on these databases, from every node.")},
-    {.key = "urlOptions"_L1, .of = kMember<&DatabaseConnection::urlOptions>, .presence = Optional},
-    {.key = "driverClass"_L1,
-     .of = kMember<&DatabaseConnection::driverClass>,
+    {.key = "urlOptions"_L1,
+     .accessor = kMemberAccessor<&DatabaseConnection::urlOptions>,
      .presence = Optional},
-    {.key = "driverJar"_L1, .of = kMember<&DatabaseConnection::driverJar>, .presence = Optional},
+    {.key = "driverClass"_L1,
+     .accessor = kMemberAccessor<&DatabaseConnection::driverClass>,
+     .presence = Optional},
+    {.key = "driverJar"_L1,
+     .accessor = kMemberAccessor<&DatabaseConnection::driverJar>,
+     .presence = Optional},
     {.key = "service"_L1,
-     .of = kMember<&DatabaseConnection::service>,
+     .accessor = kMemberAccessor<&DatabaseConnection::service>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "Ser&vice"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The Oracle service name in every JDBC URL. Enter a SID as :SID.")},
-    {.key = "sid"_L1, .of = kMember<&DatabaseConnection::sid>, .presence = IfSet},
+    {.key = "sid"_L1, .accessor = kMemberAccessor<&DatabaseConnection::sid>, .presence = IfSet},
     {.key = "instance"_L1,
-     .of = kMember<&DatabaseConnection::instance>,
+     .accessor = kMemberAccessor<&DatabaseConnection::instance>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "Ins&tance"),
      .help = QT_TRANSLATE_NOOP(
          "das", "A named instance of SQL Server. Leave it empty to connect to the port.")},
     {.key = "url"_L1,
-     .of = kMember<&DatabaseConnection::url>,
+     .accessor = kMemberAccessor<&DatabaseConnection::url>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "UR&L"),
      .help = QT_TRANSLATE_NOOP("das", "The JDBC URL of every datasource, with its URL parameters. "
@@ -136,53 +142,61 @@ constexpr Setting kConnectionSettings[]{
 
 constexpr std::array kEmbeddedWords{Word{true, "h2"_L1}};
 constexpr Setting kDatabaseSettings[]{
-    {.key = "type"_L1, .of = kChoice<&Database::isEmbedded, kEmbeddedWords>, .presence = IfSet},
-    {.key = "connection"_L1, .of = kMember<&Database::connection>, .presence = IfSet},
+    {.key = "type"_L1,
+     .accessor = kKeywordAccessor<&Database::isEmbedded, kEmbeddedWords>,
+     .presence = IfSet},
+    {.key = "connection"_L1, .accessor = kMemberAccessor<&Database::connection>, .presence = IfSet},
     {.key = "name"_L1,
-     .of = kMember<&Database::name>,
+     .accessor = kMemberAccessor<&Database::name>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "Data&base"),
      .help =
          QT_TRANSLATE_NOOP("das", "The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in "
                                   "analytics-datasources.xml.")},
-    {.key = "user"_L1, .of = kMember<&Database::user>, .presence = IfSet},
-    {.key = "schema"_L1, .of = kMember<&Database::schema>, .presence = IfSet},
-    {.key = "url"_L1, .of = kMember<&Database::url>, .presence = IfSet},
+    {.key = "user"_L1, .accessor = kMemberAccessor<&Database::user>, .presence = IfSet},
+    {.key = "schema"_L1, .accessor = kMemberAccessor<&Database::schema>, .presence = IfSet},
+    {.key = "url"_L1, .accessor = kMemberAccessor<&Database::url>, .presence = IfSet},
 };
 
 constexpr Setting kRegistrySettings[]{
-    {.key = "configPath"_L1, .of = kMember<&RegistryPlan::configPath>, .presence = IfSet},
-    {.key = "mount"_L1, .of = kChoice<&RegistryPlan::mount, kMountWords>, .presence = IfSet},
+    {.key = "configPath"_L1,
+     .accessor = kMemberAccessor<&RegistryPlan::configPath>,
+     .presence = IfSet},
+    {.key = "mount"_L1,
+     .accessor = kKeywordAccessor<&RegistryPlan::mount, kMountWords>,
+     .presence = IfSet},
 };
 
 constexpr Setting kEventStoreSettings[]{
-    {.key = "kind"_L1, .of = kChoice<&EventStorePlan::kind, kEventStoreWords>},
+    {.key = "kind"_L1, .accessor = kKeywordAccessor<&EventStorePlan::kind, kEventStoreWords>},
     {.key = "hbaseMaster"_L1,
-     .of = kMember<&EventStorePlan::hbaseMaster>,
-     .presence = OfFirstKind,
+     .accessor = kMemberAccessor<&EventStorePlan::hbaseMaster>,
+     .presence = RequiredForFirstKind,
      .label = QT_TRANSLATE_NOOP("das", "HBase ma&ster"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets hbase.master in analytics-datasources.xml: host and port of the master.")},
     {.key = "zookeeperQuorum"_L1,
-     .of = kMember<&EventStorePlan::zookeeperQuorum>,
-     .presence = OfFirstKind},
+     .accessor = kMemberAccessor<&EventStorePlan::zookeeperQuorum>,
+     .presence = RequiredForFirstKind},
     {.key = "zookeeperPort"_L1,
-     .of = kMember<&EventStorePlan::zookeeperPort>,
-     .presence = OfFirstKind,
+     .accessor = kMemberAccessor<&EventStorePlan::zookeeperPort>,
+     .presence = RequiredForFirstKind,
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The port on all of these hosts, usually 2181. Sets "
                                "hbase.zookeeper.property.clientPort in analytics-datasources.xml."),
      .minimum = 1},
-    {.key = "znodeParent"_L1, .of = kMember<&EventStorePlan::znodeParent>, .presence = Optional},
+    {.key = "znodeParent"_L1,
+     .accessor = kMemberAccessor<&EventStorePlan::znodeParent>,
+     .presence = Optional},
     {.key = "hdfs"_L1,
-     .of = kMember<&EventStorePlan::hdfs>,
+     .accessor = kMemberAccessor<&EventStorePlan::hdfs>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "HDFS NameNod&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets fs.default.name in analytics-datasources.xml: hdfs://, "
                                       "host and port of the NameNode.")},
     {.key = "dfsDataDir"_L1,
-     .of = kMember<&EventStorePlan::dfsDataDir>,
+     .accessor = kMemberAccessor<&EventStorePlan::dfsDataDir>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "&Data folder"),
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
@@ -190,48 +204,50 @@ constexpr Setting kEventStoreSettings[]{
 };
 
 constexpr Setting kSyncSettings[]{
-    {.key = "kind"_L1, .of = kChoice<&DeploymentSyncPlan::kind, kSyncWords>},
+    {.key = "kind"_L1, .accessor = kKeywordAccessor<&DeploymentSyncPlan::kind, kSyncWords>},
     {.key = "url"_L1,
-     .of = kMember<&DeploymentSyncPlan::url>,
-     .presence = OfFirstKind,
+     .accessor = kMemberAccessor<&DeploymentSyncPlan::url>,
+     .presence = RequiredForFirstKind,
      .label = QT_TRANSLATE_NOOP("das", "Repository &URL"),
      .help = QT_TRANSLATE_NOOP("das", "Sets SvnUrl in carbon.xml. All nodes must reach this URL.")},
     {.key = "user"_L1,
-     .of = kMember<&DeploymentSyncPlan::user>,
-     .presence = OfFirstKind,
+     .accessor = kMemberAccessor<&DeploymentSyncPlan::user>,
+     .presence = RequiredForFirstKind,
      .label = QT_TRANSLATE_NOOP("das", "Use&r"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets SvnUser in carbon.xml. This user needs write access to the repository.")},
     {.key = "appendTenantId"_L1,
-     .of = kMember<&DeploymentSyncPlan::appendTenantId>,
-     .presence = OfFirstKind,
+     .accessor = kMemberAccessor<&DeploymentSyncPlan::appendTenantId>,
+     .presence = RequiredForFirstKind,
      .label = QT_TRANSLATE_NOOP("das", "Append the &tenant ID to the URL"),
      .help = QT_TRANSLATE_NOOP(
          "das",
          "Sets SvnUrlAppendTenantId in carbon.xml. Otherwise all tenants share one folder.")},
     {.key = "autoCommitNode"_L1,
-     .of = kMember<&DeploymentSyncPlan::autoCommitNode>,
-     .presence = OfFirstKind,
+     .accessor = kMemberAccessor<&DeploymentSyncPlan::autoCommitNode>,
+     .presence = RequiredForFirstKind,
      .label = QT_TRANSLATE_NOOP("das", "No&de that commits"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
                                       "artifacts here; other nodes do not commit them.")},
-    {.key = "clientJars"_L1, .of = kMember<&DeploymentSyncPlan::clientJars>, .presence = Optional},
+    {.key = "clientJars"_L1,
+     .accessor = kMemberAccessor<&DeploymentSyncPlan::clientJars>,
+     .presence = Optional},
 };
 
 constexpr Setting kClusterSettings[]{
     {.key = "domain"_L1,
-     .of = kMember<&ClusterSettings::domain>,
+     .accessor = kMemberAccessor<&ClusterSettings::domain>,
      .label = QT_TRANSLATE_NOOP("das", "Cluster &domain"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the cluster domain in axis2.xml. Nodes with another domain do not join.")},
     {.key = "wellKnownMembers"_L1,
-     .of = kChoice<&ClusterSettings::wellKnownMembers, kRoleWords>,
+     .accessor = kKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleWords>,
      .presence = IfSet},
     {.key = "membership"_L1,
-     .of = kChoice<&ClusterSettings::membership, kMembershipWords>,
+     .accessor = kKeywordAccessor<&ClusterSettings::membership, kMembershipWords>,
      .presence = IfSet},
     {.key = "secureVault"_L1,
-     .of = kMember<&ClusterSettings::secureVault>,
+     .accessor = kMemberAccessor<&ClusterSettings::secureVault>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "Encrypt passwords (Secure &Vault)"),
      .help =
@@ -240,16 +256,16 @@ constexpr Setting kClusterSettings[]{
 };
 
 constexpr Setting kSparkSettings[]{
-    {.key = "master"_L1, .of = kMember<&SparkPlan::master>, .presence = IfSet},
+    {.key = "master"_L1, .accessor = kMemberAccessor<&SparkPlan::master>, .presence = IfSet},
     {.key = "masterCount"_L1,
-     .of = kMember<&SparkPlan::masterCount>,
+     .accessor = kMemberAccessor<&SparkPlan::masterCount>,
      .label = QT_TRANSLATE_NOOP("das", "Spark &masters"),
      .help = QT_TRANSLATE_NOOP("das", "Sets carbon.spark.master.count in spark-defaults.conf. "
                                       "Spark starts only when that many analyzers run."),
      .minimum = 1,
      .maximum = 99},
     {.key = "symbolicLink"_L1,
-     .of = kMember<&SparkPlan::symbolicLink>,
+     .accessor = kMemberAccessor<&SparkPlan::symbolicLink>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Symbolic &link"),
      .help = QT_TRANSLATE_NOOP(
@@ -260,7 +276,7 @@ constexpr Setting kSparkSettings[]{
 
 constexpr Setting kEventProcessorSettings[]{
     {.key = "persistence"_L1,
-     .of = kMember<&EventProcessorPlan::persistence>,
+     .accessor = kMemberAccessor<&EventProcessorPlan::persistence>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Persist event-processing stat&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets persistence in event-processor.xml of the receivers. "
@@ -269,63 +285,69 @@ constexpr Setting kEventProcessorSettings[]{
 
 constexpr Setting kNodeSettings[]{
     {.key = "id"_L1,
-     .of = kMember<&NodePlan::id>,
+     .accessor = kMemberAccessor<&NodePlan::id>,
      .label = QT_TRANSLATE_NOOP("das", "Node"),
      .help = QT_TRANSLATE_NOOP("das",
                                "A short name, such as receiver1. Its bundle has the same name.")},
-    {.key = "roles"_L1, .of = kNodeRoles},
+    {.key = "roles"_L1, .accessor = kNodeRolesAccessor},
     {.key = "ip"_L1,
-     .of = kMember<&NodePlan::ip>,
+     .accessor = kMemberAccessor<&NodePlan::ip>,
      .label = QT_TRANSLATE_NOOP("das", "Address"),
      .help = QT_TRANSLATE_NOOP("das", "Sets localMemberHost in axis2.xml. All other nodes must "
                                       "reach this address, so do not enter localhost.")},
     {.key = "port"_L1,
-     .of = kMember<&NodePlan::port>,
+     .accessor = kMemberAccessor<&NodePlan::port>,
      .label = QT_TRANSLATE_NOOP("das", "Cluster port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets localMemberPort in axis2.xml, without the port offset. Open this port "
                 "between all nodes. Nodes on one host need different ports.")},
     {.key = "portOffset"_L1,
-     .of = kMember<&NodePlan::portOffset>,
+     .accessor = kMemberAccessor<&NodePlan::portOffset>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Port offset"),
      .help = QT_TRANSLATE_NOOP("das", "Sets Offset in carbon.xml, which is added to the server's "
                                       "ports. Nodes on one host need different offsets.")},
     {.key = "heapSize"_L1,
-     .of = kMember<&NodePlan::heapSize>,
+     .accessor = kMemberAccessor<&NodePlan::heapSize>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "Heap size"),
      .help = QT_TRANSLATE_NOOP("das", "Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it "
                                       "empty to keep the size that is there.")},
     {.key = "hostName"_L1,
-     .of = kMember<&NodePlan::hostName>,
+     .accessor = kMemberAccessor<&NodePlan::hostName>,
      .label = QT_TRANSLATE_NOOP("das", "Host name"),
      .help = QT_TRANSLATE_NOOP("das", "Sets HostName in carbon.xml, which appears in links. Users "
                                       "and clients must resolve it.")},
     {.key = "managementHostName"_L1,
-     .of = kMember<&NodePlan::managementHostName>,
+     .accessor = kMemberAccessor<&NodePlan::managementHostName>,
      .label = QT_TRANSLATE_NOOP("das", "Management host name"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets MgtHostName in carbon.xml: the host name of the management console.")},
     {.key = "database"_L1,
-     .of = kMember<&NodePlan::database>,
+     .accessor = kMemberAccessor<&NodePlan::database>,
      .presence = Optional,
      .label = QT_TRANSLATE_NOOP("das", "Database"),
      .help = QT_TRANSLATE_NOOP(
          "das",
          "The local registry: WSO2_CARBON_DB in master-datasources.xml. Each node needs its own "
          "database. Not used if the Databases page keeps local registries in H2 files.")},
-    {.key = "databaseUser"_L1, .of = kMember<&NodePlan::databaseUser>, .presence = IfSet},
-    {.key = "databaseSchema"_L1, .of = kMember<&NodePlan::databaseSchema>, .presence = IfSet},
-    {.key = "databaseUrl"_L1, .of = kMember<&NodePlan::databaseUrl>, .presence = IfSet},
+    {.key = "databaseUser"_L1,
+     .accessor = kMemberAccessor<&NodePlan::databaseUser>,
+     .presence = IfSet},
+    {.key = "databaseSchema"_L1,
+     .accessor = kMemberAccessor<&NodePlan::databaseSchema>,
+     .presence = IfSet},
+    {.key = "databaseUrl"_L1,
+     .accessor = kMemberAccessor<&NodePlan::databaseUrl>,
+     .presence = IfSet},
     {.key = "home"_L1,
-     .of = kMember<&NodePlan::home>,
+     .accessor = kMemberAccessor<&NodePlan::home>,
      .label = QT_TRANSLATE_NOOP("das", "Installation folder"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The folder on the node that contains the unpacked product pack (DAS_HOME).")},
-    {.key = "snapshot"_L1, .of = kMember<&NodePlan::snapshot>, .presence = IfSet},
+    {.key = "snapshot"_L1, .accessor = kMemberAccessor<&NodePlan::snapshot>, .presence = IfSet},
     {.key = "like"_L1,
-     .of = kMember<&NodePlan::like>,
+     .accessor = kMemberAccessor<&NodePlan::templateNodeId>,
      .presence = IfSet,
      .label = QT_TRANSLATE_NOOP("das", "Settings from"),
      .help = QT_TRANSLATE_NOOP(

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Describes every setting of a plan: its key, label, help text and accessors. The plan file reader
+/// and writer, the wizard's forms and node table, the placeholders of profiles and the import are
+/// all driven by these descriptions.
 #include "plan/clusterplan.h"
 #include "plan/databases.h"
 
@@ -9,27 +13,32 @@
 
 namespace das {
 
-/// Reads and writes one member of a part of the plan, such as a NodePlan. Its value is a QString,
-/// an int, a bool or a QStringList; an enumeration is its word.
-struct SettingMember {
+/// Reads and writes one member of a part of the plan, such as a NodePlan. The value is a QString,
+/// an int, a bool or a QStringList. An enumeration is represented by its keyword.
+struct SettingAccessor {
     QVariant (*read)(const void *part);
     void (*write)(void *part, const QVariant &value);
-    QStringList (*words)() = nullptr; ///< that it takes; nullptr: it takes any value
+    /// Returns the keywords that the setting accepts. Null if the setting accepts any value.
+    QStringList (*allowedValues)() = nullptr;
 };
 
-/// One value of the plan. The plan file, forms, the table of nodes, the placeholders of profiles
-/// and the import take it from here.
+/// Describes one setting of the plan: how it is stored, labeled and accessed.
 struct Setting {
-    QLatin1StringView key; ///< in its part: "masterCount"
-    SettingMember of;
+    /// The JSON key within the enclosing object, such as "masterCount".
+    QLatin1StringView key;
+    SettingAccessor accessor;
     Presence presence = Presence::Required;
-    const char *label = nullptr; ///< to be translated; & marks its Alt letter
-    const char *help = nullptr;  ///< to be translated: where it goes, what breaks if it is wrong
-    int minimum = 0;             ///< of a field for a number
+    /// The untranslated label of the input field. An ampersand marks the keyboard mnemonic.
+    const char *label = nullptr;
+    /// The untranslated help text, which explains what the setting configures.
+    const char *help = nullptr;
+    /// The range of the input field for a number. Reading a plan file does not enforce it.
+    int minimum = 0;
     int maximum = 65535;
 };
 
-/// The settings of a part, in the order of the plan file.
+/// Returns the settings of the argument's type, in the order of the plan file. The argument only
+/// selects the overload.
 std::span<const Setting> settingsOf(const ClusterPlan &);
 std::span<const Setting> settingsOf(const DatabaseConnection &);
 std::span<const Setting> settingsOf(const Database &);
@@ -41,36 +50,40 @@ std::span<const Setting> settingsOf(const SparkPlan &);
 std::span<const Setting> settingsOf(const EventProcessorPlan &);
 std::span<const Setting> settingsOf(const NodePlan &);
 
-/// Tells `at` of the parts behind the databases, in the order of the plan file.
-void visitLaterParts(auto &at, auto &plan)
+/// Passes the parts from "eventStore" onwards to `visitor`, in the order of the plan file. These
+/// parts are the same in format versions 1 and 2.
+void visitPartsAfterDatabases(auto &visitor, auto &plan)
 {
-    at.object("eventStore"_L1, plan.eventStore);
-    at.table("hosts"_L1, plan.hosts);
-    at.object("deploymentSync"_L1, plan.deploymentSync);
-    at.object("cluster"_L1, plan.cluster);
-    at.object("spark"_L1, plan.spark);
-    at.object("eventProcessor"_L1, plan.eventProcessor, Presence::Optional);
-    at.list("nodes"_L1, plan.nodes);
+    visitor.object("eventStore"_L1, plan.eventStore);
+    visitor.hostTable("hosts"_L1, plan.hosts);
+    visitor.object("deploymentSync"_L1, plan.deploymentSync);
+    visitor.object("cluster"_L1, plan.cluster);
+    visitor.object("spark"_L1, plan.spark);
+    visitor.object("eventProcessor"_L1, plan.eventProcessor, Presence::Optional);
+    visitor.list("nodes"_L1, plan.nodes);
 }
 
-/// Tells `at` of what a part consists of, in the order of the plan file: its settings(), and the
-/// parts in it by object(), named(), list() and table().
+/// Passes the contents of `part` to `visitor`, in the order of the plan file.
+///
+/// The visitor receives plain values through settings(), a nested part through object(), parts
+/// keyed by name through namedObjects(), an array of parts through list(), and hosts through
+/// hostTable().
 template <typename Part>
-void visitPart(auto &at, Part &part)
+void visitPart(auto &visitor, Part &part)
 {
     using Type = std::remove_const_t<Part>;
     if constexpr (std::is_same_v<Type, Databases>) {
         for (const SharedDatabase &shared : sharedDatabases())
-            at.object(shared.key, part.*shared.member, shared.presence);
-        at.object("local"_L1, part.local, Presence::Optional);
+            visitor.object(shared.key, part.*shared.member, shared.presence);
+        visitor.object("local"_L1, part.local, Presence::Optional);
     } else {
-        at.settings(part);
+        visitor.settings(part);
     }
     if constexpr (std::is_same_v<Type, ClusterPlan>) {
-        at.named("connections"_L1, part.connections);
-        at.object("databases"_L1, part.databases);
-        at.object("registry"_L1, part.registry, Presence::IfSet);
-        visitLaterParts(at, part);
+        visitor.namedObjects("connections"_L1, part.connections);
+        visitor.object("databases"_L1, part.databases);
+        visitor.object("registry"_L1, part.registry, Presence::IfSet);
+        visitPartsAfterDatabases(visitor, part);
     }
 }
 

@@ -36,7 +36,7 @@ ProbeScope databaseScope(const ProbeInput &input)
     }
     scope.secrets = input.secrets;
     scope.secrets.remove(kSvnPasswordName);
-    const ClusterPlan expandedPlan = withServersOfUrls(input.plan);
+    const ClusterPlan expandedPlan = withConnectionsForUrls(input.plan);
     for (const DatabaseConnection &connection : expandedPlan.connections)
         scope.addresses.insert(plannedAddressesUsedIn({connection.host}, input.plan));
     return scope;
@@ -74,7 +74,7 @@ ProbeScope svnScope(const ProbeInput &input)
 ProbeScope hostsScope(const ProbeInput &input)
 {
     ProbeScope scope;
-    scope.plan.connections = withServersOfUrls(input.plan).connections;
+    scope.plan.connections = withConnectionsForUrls(input.plan).connections;
     for (DatabaseConnection &connection : scope.plan.connections) {
         connection.user.clear();
         connection.urlOptions.clear();

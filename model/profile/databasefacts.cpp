@@ -23,14 +23,14 @@ struct Opened {
 
 QList<Opened> openedBy(const ClusterPlan &plan, const NodePlan &node)
 {
-    const Database local = ownDatabase(plan, node);
+    const Database local = localRegistryDatabase(plan, node);
     QList<Opened> opened{{kLocalKey, local, jdbcUrl(plan, local), userOf(plan, local),
                           !local.isEmbedded && !(local.name.isEmpty() && local.url.isEmpty()),
                           TableSource::ServerScript, !node.databaseUrl.isEmpty()}};
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
         opened.append({shared.key, database, jdbcUrl(plan, database), userOf(plan, database),
-                       shared.counts(plan) && database.isPlanned(), shared.tables});
+                       shared.isNeededBy(plan) && database.isPlanned(), shared.tables});
     }
     return opened;
 }
@@ -49,7 +49,7 @@ QString urlFor(const Opened &opened, const SourceName &source, bool hasPassword 
 {
     const bool isSame =
         isSameUrl(withoutUrlPassword(source.url), opened.url) &&
-        !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).heldPassword);
+        !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).hadPassword);
     return isSame ? source.url : withKeystorePasswords(opened.url, source.url);
 }
 
@@ -63,7 +63,7 @@ std::optional<QString> passwordFor(const Opened &opened, const ClusterPlan &plan
         return secrets.value(own);
     const DatabaseConnection &connection = plan.connectionOf(opened.database);
     // One password may do for all accounts of a server; one that works stays.
-    const bool isNewAccount = accountOf(source.url, source.user) != opened.user &&
+    const bool isNewAccount = effectiveUser(source.url, source.user) != opened.user &&
                               (opened.isApart || opened.database.url.isEmpty());
     const bool isSettled = opened.isApart && urlFor(opened, source) == source.url;
     if (!isNewAccount && (isSettled || opened.user != connection.user))
@@ -101,7 +101,7 @@ void addSource(Facts &facts, const Opened &opened, const SourceName &source,
     const QString url = urlFor(opened, source, facts.hold(key + u"hasPassword"_s));
     // Beside an account in the URL another may stand that the driver does not look at.
     const bool isSettled = !source.user.isEmpty() && url == source.url &&
-                           accountOf(source.url, source.user) == opened.user;
+                           effectiveUser(source.url, source.user) == opened.user;
     const DatabaseType *present = databaseTypeOf(source.url);
     const DatabaseType *named = databaseTypeOf(opened.url);
     const DatabaseType &type = named == nullptr ? *connection.type : *named;
@@ -145,7 +145,7 @@ HomeNames stockNames(const ProductProfile &profile)
     HomeNames names;
     names.sources.insert(kLocalKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &shared : sharedDatabases())
-        names.sources.insert(shared.key, {shared.source, shared.jndiName});
+        names.sources.insert(shared.key, {shared.datasourceName, shared.jndiName});
     names.sources.insert(u"users"_s, added(profile.traits.userDataSource));
     names.sources.insert(u"registry"_s, added(profile.traits.registryDataSource));
     names.registry = {u"gov"_s, u"govregistry"_s};
@@ -183,9 +183,9 @@ QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &
     const Facts facts = flagFactsFor(profile, plan, analyzer);
     QStringList files;
     for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.counts(plan) && !facts.hold(vaultFlagOf(shared.tables)) &&
-            !files.contains(shared.file))
-            files.append(shared.file);
+        if (shared.isNeededBy(plan) && !facts.hold(vaultFlagOf(shared.tables)) &&
+            !files.contains(shared.datasourceFile))
+            files.append(shared.datasourceFile);
     }
     return files;
 }

@@ -48,9 +48,9 @@ bool listsMembers(const ClusterPlan &plan, const NodePlan &own, QHash<QString, q
 void addSettings(Facts &facts, QLatin1StringView name, const auto &part)
 {
     for (const Setting &setting : settingsOf(part)) {
-        const QVariant value = setting.of.read(&part);
+        const QVariant value = setting.accessor.read(&part);
         const QString key = name + u'.' + setting.key;
-        facts.texts[key] = textOf(value);
+        facts.texts[key] = valueToText(value);
         const bool isNumber = value.typeId() == QMetaType::Bool || value.typeId() == QMetaType::Int;
         facts.flags[key] = isNumber ? value.toBool() : !facts.texts[key].isEmpty();
     }
@@ -108,7 +108,7 @@ void addSyncFacts(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
 {
     const bool isInVault =
         plan.cluster.secureVault && (!names.isVaultEncrypted || names.hasSvnAlias);
-    facts.texts[u"sync.enabled"_s] = textOf(plan.deploymentSync.kind == SyncKind::Svn);
+    facts.texts[u"sync.enabled"_s] = valueToText(plan.deploymentSync.kind == SyncKind::Svn);
     facts.texts[u"svn.password"_s] = isInVault ? kInVault : secrets.value(kSvnPasswordName);
     facts.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
     facts.flags[u"svn.hasPassword"_s] = secrets.contains(kSvnPasswordName);
@@ -192,7 +192,7 @@ Facts FactsOfNodes::of(const NodePlan &node) const
     addDatabaseFacts(facts, m_plan, node, m_secrets, m_names);
     facts.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
     facts.texts[u"sync.autoCommit"_s] =
-        textOf(facts.hold(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
+        valueToText(facts.hold(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
     facts.flags[u"cluster.listsMembers"_s] = listsMembers(m_plan, node, m_names.members);
     QList<Texts> &flags = facts.lists[u"launcher.flags"_s];
     for (const QString &flag : startFlags(m_profile, node.roles))

@@ -32,14 +32,14 @@ Result<> startFrom(const QString &file, NodePlan &node, const ClusterWork &work)
     if (!snapshot && !file.isEmpty())
         return tl::unexpected(snapshot.error());
     const bool isNew = !snapshot || PackFiles(*snapshot, *work.profile).edited().isEmpty();
-    if (isNew && !node.snapshot.isEmpty() && node.like.isEmpty()) {
+    if (isNew && !node.snapshot.isEmpty() && node.templateNodeId.isEmpty()) {
         if (work.isPreview)
             return {};
         return fail(Text::tr("%1 has lost its configuration; choose the node whose settings it "
                              "takes (\"like\")")
                         .arg(node.id));
     }
-    const bool startsFromPack = !snapshot || (isNew && !node.like.isEmpty());
+    const bool startsFromPack = !snapshot || (isNew && !node.templateNodeId.isEmpty());
     if (startsFromPack && work.source.isEmpty())
         return fail(Text::tr("%1 is a new node; choose a product pack").arg(node.id));
     node.snapshot = startsFromPack ? QString() : file;
@@ -51,7 +51,7 @@ Result<> startFrom(const QString &file, NodePlan &node, const ClusterWork &work)
 bool needsSnapshots(const ClusterWork &work)
 {
     return work.source.isEmpty() || std::ranges::any_of(work.plan.nodes, [](const NodePlan &node) {
-               return !node.snapshot.isEmpty() || !node.like.isEmpty();
+               return !node.snapshot.isEmpty() || !node.templateNodeId.isEmpty();
            });
 }
 
@@ -72,8 +72,9 @@ QStringList peersOfNewNodes(const ClusterPlan &plan)
 {
     QStringList peers;
     for (const NodePlan &node : plan.nodes) {
-        if (node.snapshot.isEmpty() && !node.like.isEmpty() && !peers.contains(node.like))
-            peers.append(node.like);
+        if (node.snapshot.isEmpty() && !node.templateNodeId.isEmpty() &&
+            !peers.contains(node.templateNodeId))
+            peers.append(node.templateNodeId);
     }
     return peers;
 }

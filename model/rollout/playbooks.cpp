@@ -137,7 +137,7 @@ Result<bool> Playbooks::writeFromSnapshots(ClusterWork work, QStringList nodes)
 {
     for (NodePlan &node : work.plan.nodes) {
         if (m_access.leftOut.contains(node.id))
-            node.like.clear(); // its bundle is not used
+            node.templateNodeId.clear(); // its bundle is not used
     }
     for (const bool withSecrets : {false, true}) {
         const Result<QString> folder = takeSnapshots(nodes, withSecrets);

@@ -62,7 +62,7 @@ int databaseCount(const ClusterPlan &plan)
 {
     QSet<QString> databases;
     for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.counts(plan) && (plan.databases.*shared.member).isPlanned())
+        if (shared.isNeededBy(plan) && (plan.databases.*shared.member).isPlanned())
             databases.insert(jdbcUrl(plan, plan.databases.*shared.member));
     }
     for (const NodePlan &node : plan.nodes)
@@ -138,10 +138,10 @@ QList<TopologyService> topologyServices(const ClusterPlan &plan, const ProductPr
                                         const TopologyState &state)
 {
     QList<TopologyService> services;
-    const ClusterPlan all = withServersOfUrls(plan);
+    const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections)
-        services.append(
-            databaseServer(onlyOn(all, connection), databaseBox(all, connection.name), state));
+        services.append(databaseServer(planForConnection(all, connection),
+                                       databaseBox(all, connection.name), state));
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         services.append(hBase(plan, state));
         if (profile != nullptr && profile->traits.analyticsFileSystem)

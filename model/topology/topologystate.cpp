@@ -43,7 +43,7 @@ Mark markOf(Severity severity)
 
 QString databaseBox(const ClusterPlan &plan, const QString &connection)
 {
-    const QList<DatabaseConnection> all = withServersOfUrls(plan).connections;
+    const QList<DatabaseConnection> all = withConnectionsForUrls(plan).connections;
     const auto found = std::ranges::find(all, connection, &DatabaseConnection::name);
     const bool isFurther = found != all.begin() && found != all.end();
     return isFurther ? u"service:database-"_s + connection : QString(kDatabaseBox);
@@ -78,7 +78,7 @@ QStringList nodeBoxIds(const ClusterPlan &plan)
 TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
 {
     TopologyState state;
-    const ClusterPlan all = withServersOfUrls(plan);
+    const ClusterPlan all = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : all.connections)
         state.elements[databaseBox(plan, connection.name)].mark = Mark::Untested;
     for (const QLatin1StringView service : {kHBaseBox, kHdfsBox, kSubversionBox})

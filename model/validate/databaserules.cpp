@@ -9,8 +9,8 @@ namespace {
 
 Fix useUsualName(const SharedDatabase &database)
 {
-    return {Text::tr("Use %1").arg(database.usualName), [&database](ClusterPlan &plan) {
-                (plan.databases.*database.member).name = database.usualName;
+    return {Text::tr("Use %1").arg(database.defaultName), [&database](ClusterPlan &plan) {
+                (plan.databases.*database.member).name = database.defaultName;
             }};
 }
 
@@ -25,9 +25,9 @@ void inCluster(const RuleInput &input, Issues &issues)
 void nameMissing(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
-        if (!database.holdsEvents && database.counts(input.plan) &&
+        if (!database.holdsEvents && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
-            issues.add(database.where(),
+            issues.add(database.nameKey(),
                        Text::tr("The name of the database \"%1\" is missing").arg(database.key),
                        (database.tables == TableSource::SparkScripts
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
@@ -39,10 +39,10 @@ void nameMissing(const RuleInput &input, Issues &issues)
 void eventStoreMissing(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
-        if (database.holdsEvents && database.counts(input.plan) &&
+        if (database.holdsEvents && database.isNeededBy(input.plan) &&
             !(input.plan.databases.*database.member).isPlanned())
             issues.add(
-                database.where(), Text::tr("The database of the event store is missing"),
+                database.nameKey(), Text::tr("The database of the event store is missing"),
                 Text::tr("By default, it is a file on each node that other nodes cannot read."),
                 useUsualName(database));
 }
@@ -51,9 +51,9 @@ void nameInvalid(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases()) {
         const QString name = (input.plan.databases.*database.member).name;
-        if (!database.counts(input.plan) || name.isEmpty() || isDatabaseName(name.trimmed()))
+        if (!database.isNeededBy(input.plan) || name.isEmpty() || isDatabaseName(name.trimmed()))
             continue;
-        issues.add(database.where(), Text::tr("\"%1\" is not a valid database name").arg(name),
+        issues.add(database.nameKey(), Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
                    useUsualName(database));
     }
@@ -63,13 +63,13 @@ void sharedIsEmbedded(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
         if ((input.plan.databases.*database.member).isEmbedded &&
-            database.isOf(input.plan.product) && !database.mayBeFile)
+            database.existsInProduct(input.plan.product) && !database.mayBeEmbedded)
             issues.add(
-                database.where(),
+                database.nameKey(),
                 Text::tr("The database \"%1\" is a separate file on each node").arg(database.key),
                 Text::tr("Other nodes cannot read it."),
                 {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
-                     plan.databases.*database.member = {.name = database.usualName};
+                     plan.databases.*database.member = {.name = database.defaultName};
                  }});
 }
 
@@ -77,19 +77,19 @@ void sharedIsEmbedded(const RuleInput &input, Issues &issues)
 /// purposes).
 void nameShared(const RuleInput &input, Issues &issues)
 {
-    const QStringList names = sharedNames(input.plan);
+    const QStringList names = sharedDatabaseNames(input.plan);
     const auto database = [](qsizetype index) -> const SharedDatabase & {
         return sharedDatabases()[static_cast<size_t>(index)];
     };
     for (qsizetype j = 1; j < names.size(); ++j) {
         const qsizetype i = names.indexOf(names[j]);
-        if (names[j].isEmpty() || i == j || !database(j).counts(input.plan) ||
+        if (names[j].isEmpty() || i == j || !database(j).isNeededBy(input.plan) ||
             (input.plan.databases.*database(i).member).schema !=
                 (input.plan.databases.*database(j).member).schema ||
             &input.plan.connectionOf(input.plan.databases.*database(i).member) !=
                 &input.plan.connectionOf(input.plan.databases.*database(j).member))
             continue;
-        issues.add(database(j).where(),
+        issues.add(database(j).nameKey(),
                    Text::tr("%1 and %2 use the same database, %3")
                        .arg(database(i).key, database(j).key, names[j]),
                    Text::tr("You cannot back up or move them separately."),
@@ -99,7 +99,7 @@ void nameShared(const RuleInput &input, Issues &issues)
 
 void configPathShared(const RuleInput &input, Issues &issues)
 {
-    const QString usual = usualConfigPath(input.plan.product);
+    const QString usual = defaultConfigPath(input.plan.product);
     if (!usual.isEmpty() && input.plan.registry.configPath.isEmpty())
         issues.add(u"registry/configPath"_s,
                    Text::tr("The config registry of the nodes is mounted at /_system/config"),

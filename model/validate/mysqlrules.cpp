@@ -57,7 +57,8 @@ QList<Database> sharedOn(const Server &at)
     QList<Database> databases;
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = at.input.plan.databases.*shared.member;
-        if (shared.counts(at.input.plan) && &at.input.plan.connectionOf(database) == &at.connection)
+        if (shared.isNeededBy(at.input.plan) &&
+            &at.input.plan.connectionOf(database) == &at.connection)
             databases.append(database);
     }
     return databases;
@@ -143,10 +144,11 @@ void hostUnused(const Server &at)
 void hostsDropped(const Server &at)
 {
     const QList<DatabaseHost> hosts = hostsOf(at.connection);
-    if (hosts.size() > 1 && at.connection.url.isEmpty() && !at.connection.type->failover.isEmpty())
+    if (hosts.size() > 1 && at.connection.url.isEmpty() &&
+        !at.connection.type->failoverKeyword.isEmpty())
         at.add("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
                byHand(Text::tr("Enter one host, or a JDBC URL with %1")
-                          .arg(at.connection.type->failover)));
+                          .arg(at.connection.type->failoverKeyword)));
 }
 
 /// From 10.2 on, Microsoft's driver refuses the certificate that SQL Server comes with (facts:
@@ -186,7 +188,7 @@ void portRange(const Server &at)
 
 void userMissing(const Server &at)
 {
-    if (at.connection.user.isEmpty() && !at.connection.type->isByAccount)
+    if (at.connection.user.isEmpty() && !at.connection.type->usesUserAsDatabase)
         at.add("user"_L1, Text::tr("The %1 user is missing").arg(at.connection.type->title),
                Text::tr("All datasources sign in as this user."),
                byHand(Text::tr("Enter the database user")));
@@ -381,9 +383,10 @@ void classNotInJar(const Server &at)
 
 void jarMissing(const Server &at)
 {
-    if (withoutDriver(at.input.plan).contains(at.connection) && !at.input.knowsJars())
+    if (connectionsWithoutDriver(at.input.plan).contains(at.connection) && !at.input.knowsJars())
         at.add(
-            "driverJar"_L1, Text::tr("The %1 driver is missing").arg(at.connection.type->driver),
+            "driverJar"_L1,
+            Text::tr("The %1 driver is missing").arg(at.connection.type->driverName),
             Text::tr(
                 "Product packs do not include the %1 driver. Without it, no datasource connects.")
                 .arg(at.connection.type->title),
@@ -402,8 +405,9 @@ void jarIsNone(const Server &at)
 
 void serviceMissing(const Server &at)
 {
-    if (at.connection.type->isByAccount && needsHost(at) && at.connection.service.isEmpty() &&
-        at.connection.sid.isEmpty() && at.connection.url.isEmpty())
+    if (at.connection.type->usesUserAsDatabase && needsHost(at) &&
+        at.connection.service.isEmpty() && at.connection.sid.isEmpty() &&
+        at.connection.url.isEmpty())
         at.add("service"_L1,
                Text::tr("The %1 service name is missing").arg(at.connection.type->title),
                Text::tr("The JDBC URL needs a service name or a SID."),

@@ -267,7 +267,7 @@ void homeShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
 
 Fix useUsualDatabase(const ClusterPlan &plan, qsizetype index)
 {
-    const QString name = usualLocalName(plan, index);
+    const QString name = suggestLocalDatabaseName(plan, index);
     return nodeFix(Text::tr("Use %1").arg(name), index,
                    [name](NodePlan &node) { node.database = name; });
 }
@@ -310,7 +310,7 @@ void databaseShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
 void databaseIsClusters(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString name = plan.nodes[index].database;
-    const Database own = ownDatabase(plan, plan.nodes[index]);
+    const Database own = localRegistryDatabase(plan, plan.nodes[index]);
     const auto isOwn = [&](const SharedDatabase &shared) {
         const Database &database = plan.databases.*shared.member;
         return database.name == name && database.schema == own.schema && database.url == own.url &&
@@ -339,12 +339,14 @@ void databaseUrlSecret(const ClusterPlan &plan, qsizetype index, Issues &issues)
 void likeUnknown(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const NodePlan &node = plan.nodes[index];
-    if (!node.like.isEmpty() && (node.like == node.id || plan.node(node.like) == nullptr))
+    if (!node.templateNodeId.isEmpty() &&
+        (node.templateNodeId == node.id || plan.node(node.templateNodeId) == nullptr))
         issues.add(nodeKey(index, "like"_L1),
                    Text::tr("%1 takes the settings of %2, which is not another node")
-                       .arg(nodeLabel(plan, index), node.like),
-                   {},
-                   nodeFix(Text::tr("Remove it"), index, [](NodePlan &of) { of.like.clear(); }));
+                       .arg(nodeLabel(plan, index), node.templateNodeId),
+                   {}, nodeFix(Text::tr("Remove it"), index, [](NodePlan &of) {
+                       of.templateNodeId.clear();
+                   }));
 }
 
 /// Every launcher begins with 256 MB (facts: launcher, heap size).
@@ -367,7 +369,7 @@ void likeMissing(const RuleInput &input, Issues &issues)
     peers.removeIf([](const NodePlan &node) { return node.snapshot.isEmpty(); });
     for (qsizetype i = 0; i < input.plan.nodes.size() && !peers.isEmpty(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        if (!node.snapshot.isEmpty() || !node.like.isEmpty())
+        if (!node.snapshot.isEmpty() || !node.templateNodeId.isEmpty())
             continue;
         const auto akin = std::ranges::find(peers, node.roles, &NodePlan::roles);
         const QString peer = akin == peers.end() ? peers.first().id : akin->id;
@@ -375,7 +377,7 @@ void likeMissing(const RuleInput &input, Issues &issues)
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
                    nodeFix(Text::tr("Take the settings of %1").arg(peer), i,
-                           [peer](NodePlan &of) { of.like = peer; }));
+                           [peer](NodePlan &of) { of.templateNodeId = peer; }));
     }
 }
 

@@ -36,7 +36,7 @@ std::vector<SurveyedPack> packsOf(const RuleInput &input)
     if (input.packs.source)
         add(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].files());
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home != input.packs.homes.constEnd())
             add(*home, nodeKey(i, "home"_L1),
                 Text::tr("The installation folder of %1").arg(nodeLabel(input.plan, i)), i);
@@ -87,7 +87,7 @@ void sourceIncomplete(const RuleInput &input, Issues &issues)
 void homeUnusable(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].files());
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home == input.packs.homes.constEnd())
             continue;
         const bool isOther = home->isUsable() && home->productId != input.plan.product;
@@ -205,11 +205,11 @@ void membershipUnknown(const RuleInput &input, Issues &issues)
     if (input.plan.cluster.membership != Membership::Keep)
         return;
     const auto startsFromPack = [&input](const NodePlan &node) {
-        return node.snapshot.isEmpty() && node.like.isEmpty() &&
+        return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
                input.packs.homes.value(node.home).edited.isEmpty();
     };
     for (const SurveyedPack &pack : packsOf(input)) {
-        const bool isUsed = pack.isHome() ? input.plan.nodes[pack.node].like.isEmpty()
+        const bool isUsed = pack.isHome() ? input.plan.nodes[pack.node].templateNodeId.isEmpty()
                                           : std::ranges::any_of(input.plan.nodes, startsFromPack);
         if (isUsed && pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
@@ -288,9 +288,10 @@ void configured(const RuleInput &input, Issues &issues)
 bool needsJarsOf(const RuleInput &input, const SurveyedPack &pack)
 {
     if (pack.isHome())
-        return input.plan.nodes[pack.node].like.isEmpty() || !pack.survey.edited.isEmpty();
+        return input.plan.nodes[pack.node].templateNodeId.isEmpty() ||
+               !pack.survey.edited.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
-        return !input.packs.homes.contains(node.files()) && node.like.isEmpty();
+        return !input.packs.homes.contains(node.filesPath()) && node.templateNodeId.isEmpty();
     });
 }
 
@@ -338,7 +339,7 @@ QList<Lack> lacksOf(const RuleInput &input, const std::vector<SurveyedPack> &pac
 
 void driversMissing(const RuleInput &input, Issues &issues)
 {
-    for (const DatabaseConnection &connection : withoutDriver(input.plan)) {
+    for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
         const std::vector<SurveyedPack> packs = packsOf(input);
         const auto driverOf = [&](const SurveyedPack &pack) {
             const bool isThere = pack.survey.drivers.contains(connection.type->name);
@@ -352,7 +353,7 @@ void driversMissing(const RuleInput &input, Issues &issues)
                     .arg(lack.who(input.plan), lack.what),
                 Text::tr(
                     "This version loads the %1 driver from %2. Without it, no datasource connects.")
-                    .arg(connection.type->jar, input.profile->driverFolder),
+                    .arg(connection.type->jarPrefix, input.profile->driverFolder),
                 driverFix(input, connection));
         }
     }

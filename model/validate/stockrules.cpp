@@ -18,7 +18,7 @@ void addForHomes(const RuleInput &input, Issues &issues, IsSo isSo, const QStrin
     QStringList nodes;
     QString where;
     for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
-        const auto home = input.packs.homes.constFind(input.plan.nodes[i].files());
+        const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
             !isSo(*home))
             continue;

@@ -99,9 +99,10 @@ bool areStoresPlaced(const RuleInput &input)
     const auto isPlaced = [&input](const NodePlan &node) {
         return std::ranges::any_of(
             input.packs.homes
-                .value(node.like.isEmpty() || input.plan.node(node.like) == nullptr
-                           ? node.files()
-                           : input.plan.node(node.like)->files())
+                .value(node.templateNodeId.isEmpty() ||
+                               input.plan.node(node.templateNodeId) == nullptr
+                           ? node.filesPath()
+                           : input.plan.node(node.templateNodeId)->filesPath())
                 .edited,
             [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };

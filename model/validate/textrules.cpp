@@ -24,10 +24,10 @@ void visitTexts(const RuleInput &input, const auto &visit)
         if (!each.isText())
             continue;
         if (each.value.typeId() == QMetaType::QString)
-            visit(each.where, each.value.toString());
+            visit(each.key, each.value.toString());
         else
             for (const QString &text : each.value.toStringList())
-                visit(each.where, text);
+                visit(each.key, text);
     }
 }
 

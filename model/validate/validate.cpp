@@ -31,7 +31,7 @@ QHash<QString, qsizetype> keyOrder()
     plan.nodes.append(NodePlan());
     plan.hosts.append(HostEntry());
     for (const PlanValue &value : valuesOf(plan)) {
-        const QString &key = value.where;
+        const QString &key = value.key;
         for (qsizetype end = key.indexOf(u'/'); end >= 0; end = key.indexOf(u'/', end + 1))
             order.insert(key.first(end), order.value(key.first(end), order.size()));
         order.insert(key, order.size());
@@ -95,7 +95,7 @@ bool RuleInput::knowsJars() const
     if (packs.source && isOfProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
-        const auto home = packs.homes.constFind(node.files());
+        const auto home = packs.homes.constFind(node.filesPath());
         return home != packs.homes.constEnd() && isOfProduct(*home);
     });
 }

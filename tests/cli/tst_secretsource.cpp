@@ -46,7 +46,7 @@ void TestSecretSource::init()
 
 Result<Secrets> TestSecretSource::read(const QString &file, const QStringList &needed)
 {
-    const CommandContext context{{m_in, m_out, m_err, secretsOfEnvironment()}};
+    const CommandContext context{{m_in, m_out, m_err, secretsFromEnvironment()}};
     return readSecrets(file, needed, {}, context);
 }
 
@@ -83,7 +83,7 @@ void TestSecretSource::noChildGetsTheEnvironment()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
     qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
-    clearEnvironment();
+    clearPasswordVariables();
     QProcess child;
     child.start(u"env"_s);
     QVERIFY(child.waitForFinished());

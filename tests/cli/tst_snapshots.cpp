@@ -135,7 +135,7 @@ class TestSnapshots : public QObject {
         node.hostName = node.managementHostName = u"indexer3.example.com"_s;
         node.home = home(node.id);
         node.snapshot.clear();
-        node.like = peer;
+        node.templateNodeId = peer;
         m_plan.nodes.append(node);
         m_plan.source = path(u"pack"_s);
         QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));

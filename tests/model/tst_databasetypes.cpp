@@ -33,7 +33,7 @@ ClusterPlan planOn(const QString &name)
     connection.user = u"wso2"_s;
     connection.urlOptions.clear();
     connection.driverClass = connection.type->driverClasses.front();
-    if (connection.type->isByAccount)
+    if (connection.type->usesUserAsDatabase)
         connection.service = u"das"_s;
     return plan;
 }
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(master.count(u"<url>"_s + kind.scheme), 3);
         QCOMPARE(master.count(u"<driverClassName>"_s + kind.driverClasses.front()), 3);
         QCOMPARE(master.count(u"<validationQuery>"_s + kind.validationQuery + u'<'), 3);
-        QCOMPARE(master.contains(u"<username>userdb<"_s), kind.isByAccount);
+        QCOMPARE(master.contains(u"<username>userdb<"_s), kind.usesUserAsDatabase);
         const Result<NodeChanges> second =
             computeChanges(*homes.opened.profile, plan, plan.nodes.first(), test::kHomeSecrets,
                            *homes.opened.homes.front().pack);

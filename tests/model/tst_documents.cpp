@@ -89,7 +89,8 @@ QList<PlanKey> planKeys()
             keys.append(
                 {where,
                  setting->presence == Presence::Optional || setting->presence == Presence::IfSet,
-                 setting->of.words ? setting->of.words() : QStringList()});
+                 setting->accessor.allowedValues ? setting->accessor.allowedValues()
+                                                 : QStringList()});
     }
     return keys;
 }

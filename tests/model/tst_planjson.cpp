@@ -160,7 +160,7 @@ void TestPlanJson::version1IsOneConnectionCalledMysql()
     plan.connection().name = u"mysql"_s;
     plan.connection().urlOptions.clear();
     for (const SharedDatabase &shared : sharedDatabases())
-        if (shared.counts(plan))
+        if (shared.isNeededBy(plan))
             (plan.databases.*shared.member).connection = u"mysql"_s;
     plan.databases.local.connection = u"mysql"_s;
     const Result<ClusterPlan> read = planFromJson(sampleJson(), u"x.dasplan"_s);
@@ -221,9 +221,9 @@ void TestPlanJson::unknownKeysAreKeptAtEveryLevel()
                             {u"inner"_s, QJsonObject{{u"a"_s, 1}}}};
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     for (QJsonObject *unknown :
-         {&plan.unknown, &plan.connection().unknown, &plan.databases.unknown,
-          &plan.eventStore.unknown, &plan.deploymentSync.unknown, &plan.cluster.unknown,
-          &plan.spark.unknown, &plan.nodes[0].unknown, &plan.nodes[1].unknown})
+         {&plan.unknownKeys, &plan.connection().unknownKeys, &plan.databases.unknownKeys,
+          &plan.eventStore.unknownKeys, &plan.deploymentSync.unknownKeys, &plan.cluster.unknownKeys,
+          &plan.spark.unknownKeys, &plan.nodes[0].unknownKeys, &plan.nodes[1].unknownKeys})
         *unknown = extra;
     plan.cluster.wellKnownMembers = Role::Receiver;
     plan.cluster.secureVault = true;

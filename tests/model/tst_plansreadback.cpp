@@ -193,7 +193,7 @@ QString differenceOf(const QStringList &written, const QStringList &read)
 /// One password for every account: its name follows that of the connection, which is read anew.
 Secrets onePassword(const ClusterPlan &plan)
 {
-    QStringList names = databasePasswordNames(plan) + accountPasswordNames(plan);
+    QStringList names = databasePasswordNames(plan) + extraUserPasswordNames(plan);
     names += {kSvnPasswordName, databasePasswordName(u"local"_s)};
     Secrets secrets;
     for (const QString &name : names)
@@ -222,21 +222,21 @@ void addDatabases(const ClusterPlan &plan, QStringList &values)
         const DatabaseConnection &connection = plan.connectionOf(database);
         const QString url = jdbcUrl(plan, database);
         values.append({key + u"/url: "_s + url, key + u"/user: "_s + userOf(plan, database),
-                       key + u"/name: "_s + nameOf(plan, database),
+                       key + u"/name: "_s + databaseNameOf(plan, database),
                        key + u"/driverClass: "_s + driverClassOf(connection, url)});
     };
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
         if (database.isEmbedded)
             values.append(shared.key + u": a file"_s);
-        else if (shared.counts(plan))
+        else if (shared.isNeededBy(plan))
             add(shared.key, database);
     }
     for (const NodePlan &node : plan.nodes) {
         if (plan.databases.local.isEmbedded)
             values.append(node.id + u": a file"_s);
         else
-            add(node.id, ownDatabase(plan, node));
+            add(node.id, localRegistryDatabase(plan, node));
     }
 }
 

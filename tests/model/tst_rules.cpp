@@ -373,7 +373,7 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
     row("error node.database.secret nodes/1/databaseUrl",
         [](ClusterPlan &p) { p.nodes[1].databaseUrl = u"jdbc:mysql://db2/own?password=s3cret"_s; });
     row("error node.like.unknown nodes/1/like",
-        [](ClusterPlan &p) { p.nodes[1].like = u"gone"_s; });
+        [](ClusterPlan &p) { p.nodes[1].templateNodeId = u"gone"_s; });
     row("warning node.like.missing nodes/1/like", [](ClusterPlan &p) {
         for (NodePlan &node : p.nodes)
             node.snapshot = &node == &p.nodes[1] ? QString() : node.id + u".snapshot"_s;

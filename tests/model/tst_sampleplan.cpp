@@ -46,8 +46,8 @@ void TestSamplePlan::theDefaultIsTheGuidesCluster()
                          .databaseUrl = {},
                          .home = u"/home/receiver1/wso2das-3.0.0"_s,
                          .snapshot = {},
-                         .like = {},
-                         .unknown = {}};
+                         .templateNodeId = {},
+                         .unknownKeys = {}};
     QVERIFY(plan.nodes.first() == first);
     QCOMPARE(plan.source, u"wso2das-3.0.0.zip"_s);
     QCOMPARE(plan.connection().host, u"192.0.2.53"_s);

@@ -68,7 +68,7 @@ class TestClusterYear : public QObject {
     qsizetype filesBehind(const NodePlan &node) const
     {
         const Result<NodeChanges> changes = computeChanges(
-            *profileById(m_plan.product), m_plan, node, secretsOfEnvironment(), *samplePack());
+            *profileById(m_plan.product), m_plan, node, secretsFromEnvironment(), *samplePack());
         return std::ranges::count_if(changes->files, [&node](const FileChange &file) {
             return readFile(node.home + u'/' + file.path).value() != file.after;
         });

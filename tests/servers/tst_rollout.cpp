@@ -166,7 +166,7 @@ private slots:
 
     void stop_ends_after_the_start_that_is_under_way()
     {
-        const ClusterWork work{m_cluster.plan, secretsOfEnvironment(),
+        const ClusterWork work{m_cluster.plan, secretsFromEnvironment(),
                                m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
                                profileById(m_cluster.plan.product)};
         const RolloutAccess access{.settings = m_cluster.path(u"settings.yml"_s)};
@@ -223,7 +223,7 @@ private slots:
         QCOMPARE(m_cluster.java.running(), m_cluster.plan.nodes.size());
         const NodePlan &first = m_cluster.plan.nodes.first();
         const auto changes = computeChanges(*profileById(m_cluster.plan.product), m_cluster.plan,
-                                            first, secretsOfEnvironment(), *samplePack());
+                                            first, secretsFromEnvironment(), *samplePack());
         QVERIFY_OK(changes);
         for (const FileChange &file : changes->files)
             QCOMPARE(readFile(first.home + u'/' + file.path).value(), file.after);

@@ -40,7 +40,7 @@ ProbeTask taskFor(const QString &url, const QString &user = u"writer"_s,
                                  .appendTenantId = appendTenantId,
                                  .autoCommitNode = {},
                                  .clientJars = {},
-                                 .unknown = {}};
+                                 .unknownKeys = {}};
     input.secrets.insert(kSvnPasswordName, password);
     return svnProbe().tasks(input).value(0);
 }

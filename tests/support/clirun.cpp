@@ -13,7 +13,7 @@ CliRun runVerb(const QStringList &arguments)
     std::ostringstream out;
     std::ostringstream err;
     const int code = runCli(QStringList{QStringLiteral("das-setup")} + arguments,
-                            {in, out, err, secretsOfEnvironment()});
+                            {in, out, err, secretsFromEnvironment()});
     return {code, QByteArray::fromStdString(out.str()), QByteArray::fromStdString(err.str())};
 }
 

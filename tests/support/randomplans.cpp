@@ -45,12 +45,15 @@ DatabaseConnection randomConnection(const QString &name, Chance &chance)
     changeType(connection,
                databaseTypes()[std::size_t(chance.below(qsizetype(databaseTypes().size())))]);
     const DatabaseType &type = *connection.type;
-    connection.user =
-        type.isByAccount ? QString() : chance.of({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
+    connection.user = type.usesUserAsDatabase
+                          ? QString()
+                          : chance.of({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
     connection.driverClass = type.driverClasses[std::size_t(chance.below(2))];
-    if (!type.isByAccount)
-        connection.urlOptions = chance.of(
-            {type.usualOptions, {}, type.name == "sqlserver"_L1 ? u"encrypt=true"_s : u"a=b"_s});
+    if (!type.usesUserAsDatabase)
+        connection.urlOptions =
+            chance.of({type.defaultUrlOptions,
+                       {},
+                       type.name == "sqlserver"_L1 ? u"encrypt=true"_s : u"a=b"_s});
     connection.url = chance.oneIn(4) ? wholeUrl(type, chance) : QString();
     if (!connection.url.isEmpty()) {
         connection.urlOptions.clear();
@@ -65,7 +68,7 @@ DatabaseConnection randomConnection(const QString &name, Chance &chance)
         connection.port = type.port;
         connection.instance = u"DAS"_s;
     }
-    if (type.isByAccount)
+    if (type.usesUserAsDatabase)
         (chance.oneIn(2) ? connection.service : connection.sid) = u"das"_s;
     return connection;
 }
@@ -94,18 +97,19 @@ void placeDatabases(ClusterPlan &plan, Chance &chance)
         Database &database = plan.databases.*shared.member;
         database = Database();
         const bool isEvents = shared.holdsEvents && plan.eventStore.kind == EventStoreKind::HBase;
-        if (!shared.isOf(plan.product) || isEvents || (!shared.isNeeded && chance.oneIn(2)))
+        if (!shared.existsInProduct(plan.product) || isEvents ||
+            (!shared.isMandatory && chance.oneIn(2)))
             continue;
-        if (shared.mayBeFile && chance.oneIn(6)) {
-            database.isEmbedded = shared.isNeeded;
+        if (shared.mayBeEmbedded && chance.oneIn(6)) {
+            database.isEmbedded = shared.isMandatory;
             continue;
         }
         const DatabaseConnection &connection =
             plan.connections[chance.below(plan.connections.size())];
         database.connection = connection.name;
         database.name =
-            chance.of({shared.usualName, shared.key + u"_db"_s, u"das-"_s + shared.key});
-        if (chance.oneIn(4) && !connection.type->isByAccount)
+            chance.of({shared.defaultName, shared.key + u"_db"_s, u"das-"_s + shared.key});
+        if (chance.oneIn(4) && !connection.type->usesUserAsDatabase)
             database.user = shared.key + u"_rw"_s;
         if (hasSchemas(connection) && chance.oneIn(3))
             database.schema = u"s_"_s + QString(shared.key).toLower();
@@ -125,14 +129,14 @@ void placeOwnRegistries(ClusterPlan &plan, Chance &chance)
         return;
     const DatabaseConnection &connection = plan.connections[chance.below(plan.connections.size())];
     local.connection = connection.name;
-    if (chance.oneIn(4) && !connection.type->isByAccount)
+    if (chance.oneIn(4) && !connection.type->usesUserAsDatabase)
         local.user = u"carbon"_s;
-    const bool isByAccount = chance.oneIn(4) && !connection.type->isByAccount;
+    const bool usesUserAsDatabase = chance.oneIn(4) && !connection.type->usesUserAsDatabase;
     const bool isBySchema = chance.oneIn(3) && hasSchemas(connection);
     const bool isApart = chance.oneIn(6);
     const QString urlOfNode = urlApart(u"%1"_s, u"%2"_s, chance);
     for (NodePlan &node : plan.nodes) {
-        if (isByAccount)
+        if (usesUserAsDatabase)
             node.databaseUser = node.id + u"_rw"_s;
         if (isBySchema) {
             node.database = u"one"_s;
@@ -206,7 +210,7 @@ void chooseStore(ClusterPlan &plan, Chance &chance)
     plan.eventStore =
         samplePlan(Pattern::FullyDistributed, isDas ? plan.product : u"wso2das-3.1.0"_s).eventStore;
     plan.eventStore.zookeeperPort = chance.of({u"2181"_s, u"2281"_s}).toInt();
-    plan.eventStore.znodeParent = chance.of({kUsualZnode, u"/hbase-unsecure"_s});
+    plan.eventStore.znodeParent = chance.of({kDefaultZnodeParent, u"/hbase-unsecure"_s});
     if (chance.oneIn(3))
         plan.eventStore.zookeeperQuorum = {u"zk1"_s};
     if (chance.oneIn(4))

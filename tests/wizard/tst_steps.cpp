@@ -44,7 +44,7 @@ private slots:
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         for (const PlanValue &value : valuesOf(plan))
-            QVERIFY2(!stepOfKey(value.where).isEmpty(), qPrintable(value.where));
+            QVERIFY2(!stepOfKey(value.key).isEmpty(), qPrintable(value.key));
         QCOMPARE(stepOfKey(passwordKey(kDatabasePasswordName)), u"databases"_s);
         QCOMPARE(stepOfKey(passwordKey(kSvnPasswordName)), u"deployment-synchronizer"_s);
     }

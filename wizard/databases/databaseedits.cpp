@@ -18,12 +18,12 @@ QString accountName(const SharedDatabase &shared, const DatabaseType &type)
     QString name = u"das_"_s;
     for (const QChar c : QString(shared.key))
         name += c.isUpper() ? u'_' + QString(c.toLower()) : QString(c);
-    return type.isByAccount ? name.toUpper() : name;
+    return type.usesUserAsDatabase ? name.toUpper() : name;
 }
 
 QString usualName(const SharedDatabase &shared, const DatabaseType &type)
 {
-    return type.isByAccount ? accountName(shared, type) : QString(shared.usualName);
+    return type.usesUserAsDatabase ? accountName(shared, type) : QString(shared.defaultName);
 }
 
 /// After a database has come to another kind of server.
@@ -32,7 +32,7 @@ void follow(Database &database, const SharedDatabase &shared, const DatabaseType
 {
     if (database.name == usualName(shared, before))
         database.name = usualName(shared, after);
-    if (after.isByAccount)
+    if (after.usesUserAsDatabase)
         database.user.clear();
 }
 
@@ -143,14 +143,14 @@ void setUrl(DatabaseConnection &connection, const QString &url)
     connection.service = parts->service;
     connection.sid = parts->sid;
     connection.instance = parts->instance;
-    if (connection.type->url(connection, kAnyDatabase) == url)
+    if (connection.type->buildUrl(connection, kAnyDatabase) == url)
         connection.url.clear();
 }
 
 void tidyUrl(DatabaseConnection &connection)
 {
     const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url);
-    if (parts && isSameUrl(connection.type->url(connection, parts->database),
+    if (parts && isSameUrl(connection.type->buildUrl(connection, parts->database),
                            withoutUrlPassword(connection.url)))
         connection.url.clear();
 }
@@ -169,7 +169,7 @@ void setAccounts(ClusterPlan &plan, bool on)
         const DatabaseType &type = *plan.connectionOf(database).type;
         if (!on)
             database.user.clear();
-        else if (shared.counts(plan) && !type.isByAccount)
+        else if (shared.isNeededBy(plan) && !type.usesUserAsDatabase)
             database.user = accountName(shared, type);
     }
 }
@@ -197,7 +197,7 @@ void moveLocal(ClusterPlan &plan, const QString &connection)
     plan.databases.local.connection = connection;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         if (plan.nodes[i].database.isEmpty())
-            plan.nodes[i].database = usualLocalName(plan, i);
+            plan.nodes[i].database = suggestLocalDatabaseName(plan, i);
     }
 }
 

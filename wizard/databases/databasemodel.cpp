@@ -157,7 +157,7 @@ void DatabaseModel::reload()
     QList<DatabaseRow> rows;
     for (const SharedDatabase &shared : sharedDatabases()) {
         const bool isFile = (plan.databases.*shared.member).isEmbedded;
-        if (shared.counts(plan) || (isFile && shared.presence == Presence::Required))
+        if (shared.isNeededBy(plan) || (isFile && shared.presence == Presence::Required))
             rows.append(sharedRow(shared));
     }
     rows.append(localRow());
@@ -169,11 +169,11 @@ DatabaseRow DatabaseModel::sharedRow(const SharedDatabase &shared) const
     const ClusterPlan &plan = m_session.plan();
     const Database &database = plan.databases.*shared.member;
     const DatabaseConnection &connection = plan.connectionOf(database);
-    const QString name = nameOf(plan, database);
+    const QString name = databaseNameOf(plan, database);
     DatabaseRow row{.purpose = shared.key,
-                    .holds = Text::tr(shared.holds),
+                    .holds = Text::tr(shared.title),
                     .connection = connectionTitle(connection),
-                    .isAccount = connection.type->isByAccount};
+                    .isAccount = connection.type->usesUserAsDatabase};
     if (database.isEmbedded) {
         row.isChosen = plan.connections.size() == 1;
         row.connection = embeddedText();
@@ -186,10 +186,10 @@ DatabaseRow DatabaseModel::sharedRow(const SharedDatabase &shared) const
     row.password = m_session.secrets().contains(databasePasswordName(shared.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    const ClusterPlan all = withServersOfUrls(plan); // as it is tested
+    const ClusterPlan all = withConnectionsForUrls(plan); // as it is tested
     const Database &tested = all.databases.*shared.member;
     row.state = databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
-                              all.connectionOf(tested), {nameOf(all, tested)});
+                              all.connectionOf(tested), {databaseNameOf(all, tested)});
     return row;
 }
 
@@ -201,7 +201,7 @@ DatabaseRow DatabaseModel::localRow() const
     DatabaseRow row{.purpose = kLocal,
                     .holds = tr("Local registry (one per node)"),
                     .connection = local.isEmbedded ? embeddedText() : connectionTitle(connection),
-                    .isAccount = connection.type->isByAccount,
+                    .isAccount = connection.type->usesUserAsDatabase,
                     .isChosen = plan.connections.size() == 1};
     QStringList names;
     for (const NodePlan &node : plan.nodes)
@@ -254,7 +254,7 @@ void DatabaseModel::rename(const SharedDatabase &shared, const QString &name)
         Database &database = plan.databases.*shared.member;
         database.isEmbedded = false;
         database.name = name;
-        if (plan.connectionOf(database).type->isByAccount)
+        if (plan.connectionOf(database).type->usesUserAsDatabase)
             database.user.clear(); // the name is who signs in
     });
 }

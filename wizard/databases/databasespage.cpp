@@ -252,8 +252,10 @@ void DatabasesPage::loadTabs(const ClusterPlan &plan)
 void DatabasesPage::loadTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    const bool areAccounts = std::ranges::all_of(
-        plan.connections, [](const DatabaseConnection &each) { return each.type->isByAccount; });
+    const bool areAccounts =
+        std::ranges::all_of(plan.connections, [](const DatabaseConnection &each) {
+            return each.type->usesUserAsDatabase;
+        });
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
                               DatabaseModel::AccountColumn, DatabaseModel::PasswordColumn})
         m_table->setColumnHidden(column, !m_model->isNeeded(column));

@@ -114,7 +114,7 @@ QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const Clus
 {
     if (tests.size() == 1)
         return rowsOfChecks({loudPart(tests.first())});
-    const ClusterPlan all = withServersOfUrls(plan);
+    const ClusterPlan all = withConnectionsForUrls(plan);
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);

@@ -85,19 +85,19 @@ void ServerRows::load(const ClusterPlan &plan)
     const bool hasUrl = m_editedUrls.contains(m_name) || !connection.url.isEmpty();
     m_driver->setText(driverText(connection));
     m_hostRow->setVisible(!hasUrl);
-    m_hostRow->setFieldVisible(connectionKey("service"_L1), type.isByAccount);
+    m_hostRow->setFieldVisible(connectionKey("service"_L1), type.usesUserAsDatabase);
     m_hostRow->setFieldVisible(connectionKey("instance"_L1), type.name == "sqlserver"_L1);
     m_urlRow->setVisible(hasUrl);
-    m_urlRow->setExplanation(type.isByAccount
+    m_urlRow->setExplanation(type.usesUserAsDatabase
                                  ? QString()
                                  : tr("{database} is replaced by each name in the table below."));
-    m_accountRow->setVisible(!type.isByAccount);
-    m_passwordRow->setVisible(type.isByAccount);
+    m_accountRow->setVisible(!type.usesUserAsDatabase);
+    m_passwordRow->setVisible(type.usesUserAsDatabase);
     m_madeUrlRow->setVisible(!hasUrl);
     DatabaseConnection shown = connection;
     if (shown.host.isEmpty())
         shown.host = tr("<host>");
-    if (type.isByAccount && shown.service.isEmpty() && shown.sid.isEmpty())
+    if (type.usesUserAsDatabase && shown.service.isEmpty() && shown.sid.isEmpty())
         shown.service = tr("<service>");
     m_madeUrl->setText(jdbcUrl(shown, tr("<database>")));
 }

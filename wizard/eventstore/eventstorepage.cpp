@@ -161,7 +161,8 @@ void EventStorePage::addHBaseRows()
 void EventStorePage::addDatabaseRow()
 {
     m_databaseRow = m_form->addRow();
-    m_databaseRow->addLineEdit({eventDatabase().where(), u"eventStoreDatabaseEdit"_s, kHostWidth});
+    m_databaseRow->addLineEdit(
+        {eventDatabase().nameKey(), u"eventStoreDatabaseEdit"_s, kHostWidth});
     m_databaseRow->setExplanation(
         tr("All nodes share it. The servers create its tables at the first start."));
 }
@@ -171,7 +172,7 @@ void EventStorePage::choose(EventStoreKind kind)
     session().update(tr("change of the event store"), [kind](ClusterPlan &plan) {
         plan.eventStore.kind = kind;
         if (kind == EventStoreKind::Database && plan.databases.eventStore.name.isEmpty())
-            plan.databases.eventStore.name = eventDatabase().usualName;
+            plan.databases.eventStore.name = eventDatabase().defaultName;
     });
 }
 

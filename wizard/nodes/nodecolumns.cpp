@@ -74,7 +74,7 @@ const char *englishTitle(NodeColumn column)
 QVariant cellValue(const NodePlan &node, NodeColumn column)
 {
     const Setting *setting = settingOf(column);
-    return setting == nullptr ? QVariant() : setting->of.read(&node);
+    return setting == nullptr ? QVariant() : setting->accessor.read(&node);
 }
 
 /// Interprets a spreadsheet cell such as "yes", "x" or "0" as a check state. Returns std::nullopt
@@ -167,10 +167,11 @@ QString cellText(const NodePlan &node, NodeColumn column)
 std::optional<QString> setCellText(NodePlan &node, NodeColumn column, const QString &text)
 {
     if (const Setting *setting = settingOf(column)) {
-        const QVariant value = valueOfText(text.trimmed(), {{}, setting, setting->of.read(&node)});
+        const QVariant value =
+            valueFromText(text.trimmed(), {{}, setting, setting->accessor.read(&node)});
         if (!value.isValid())
             return Text::tr("\"%1\" is not a number").arg(text);
-        setting->of.write(&node, value);
+        setting->accessor.write(&node, value);
         return std::nullopt;
     }
     const std::optional<Role> role = roleOf(column);

@@ -16,8 +16,8 @@ void renameNode(ClusterPlan &plan, int row, const QString &id)
     if (!node.id.isEmpty() && plan.deploymentSync.autoCommitNode == node.id)
         plan.deploymentSync.autoCommitNode = id;
     for (NodePlan &other : plan.nodes) {
-        if (!node.id.isEmpty() && other.like == node.id)
-            other.like = id;
+        if (!node.id.isEmpty() && other.templateNodeId == node.id)
+            other.templateNodeId = id;
     }
     node.id = id;
 }

@@ -130,7 +130,7 @@ void NodesPage::load(const ClusterPlan &plan)
     QList<NodeColumn> unusedColumns;
     if (plan.databases.local.isEmbedded && isEmptyOnAllNodes(&NodePlan::database))
         unusedColumns.append(NodeColumn::Database);
-    if (isEmptyOnAllNodes(&NodePlan::like) && isEmptyOnAllNodes(&NodePlan::snapshot))
+    if (isEmptyOnAllNodes(&NodePlan::templateNodeId) && isEmptyOnAllNodes(&NodePlan::snapshot))
         unusedColumns.append(NodeColumn::Like);
     m_table->setUnusedColumns(unusedColumns);
     m_emptyState->setVisible(plan.nodes.isEmpty());

@@ -176,7 +176,8 @@ void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan
                                         nodeValues(plan, &NodePlan::database));
     if (node.home.isEmpty())
         node.home = incrementedFolder(templateNode.home, 1); // Unchanged if it has no number.
-    node.like = templateNode.snapshot.isEmpty() ? templateNode.like : templateNode.id;
+    node.templateNodeId =
+        templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
     // Host names are never simply incremented, because the result could name an unrelated host.
     deriveEmpty(plan, node);
 }

@@ -31,8 +31,8 @@ JarPlaces HomeWatch::places() const
     for (const QString &jar : jarsOf(plan))
         places.named.insert(jar, m_session.resolved(jar));
     for (const NodePlan &node : plan.nodes) {
-        if (!node.files().isEmpty())
-            places.homes.append(node.files());
+        if (!node.filesPath().isEmpty())
+            places.homes.append(node.filesPath());
     }
     places.homes.sort();
     places.homes.removeDuplicates();

@@ -326,8 +326,8 @@ void PlanSession::markVisited(const QString &stepId)
 void PlanSession::noteGiven()
 {
     for (const PlanValue &each : valuesOf(m_plan)) {
-        if (each.isText() && !textOf(each.value).isEmpty())
-            m_given.insert(each.where);
+        if (each.isText() && !valueToText(each.value).isEmpty())
+            m_given.insert(each.key);
     }
 }
 
@@ -337,7 +337,7 @@ bool PlanSession::isMissing(const Issue &issue) const
     if (m_allVisited || m_showsMissing || m_given.contains(issue.where) || isPackRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
-    return found && found->isText() && textOf(found->value).isEmpty();
+    return found && found->isText() && valueToText(found->value).isEmpty();
 }
 
 void PlanSession::setPlan(const ClusterPlan &plan)

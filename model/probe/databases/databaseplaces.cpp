@@ -57,9 +57,9 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
     };
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
-        if (shared.counts(plan))
+        if (shared.isNeededBy(plan))
             addDatasource({shared.key,
-                           nameOf(plan, database),
+                           databaseNameOf(plan, database),
                            jdbcUrl(plan, database),
                            database.schema,
                            userOf(plan, database),
@@ -71,7 +71,7 @@ QList<PlannedDatasource> plannedDatasources(const ProbeInput &input)
         addDatasource({u"local"_s,
                        node.database,
                        jdbcUrl(plan, node),
-                       ownDatabase(plan, node).schema,
+                       localRegistryDatabase(plan, node).schema,
                        userOf(plan, node),
                        {},
                        TableSource::ServerScript});

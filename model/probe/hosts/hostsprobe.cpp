@@ -107,7 +107,7 @@ QList<PlanName> namesOfPlan(const ClusterPlan &plan)
     }
     for (qsizetype i = 0; i < plan.hosts.size(); ++i)
         addName(plan.hosts[i].name, u"hosts/%1/name"_s.arg(i));
-    const ClusterPlan expandedPlan = withServersOfUrls(plan);
+    const ClusterPlan expandedPlan = withConnectionsForUrls(plan);
     for (const DatabaseConnection &connection : expandedPlan.connections) {
         for (const DatabaseHost &host : hostsOf(connection))
             addName(host.name, connectionKey(connection, "host"_L1));

@@ -20,7 +20,7 @@ QString creationStatementQuery(const DatabaseConnection &server,
     const auto datasource = std::ranges::find(datasources, database, &PlannedDatasource::database);
     if (datasource != datasources.end())
         owner.user = datasource->user;
-    return owner.type->create(owner, database, false).remove(u"\\gexec\n"_s);
+    return owner.type->creationSql(owner, database, false).remove(u"\\gexec\n"_s);
 }
 
 /// Runs one SQL session. Fails only if the helper program or the driver is unavailable. If a
