@@ -179,8 +179,9 @@ bool hasAlias(const pugi::xml_node &element)
     });
 }
 
-/// Replaces the matched passwords with kInVault, as ciphertool.sh does, and returns the distinct
-/// old values. Passwords that were already moved to the vault are not returned.
+/// Replaces the matched passwords with kVaultPasswordPlaceholder, as ciphertool.sh does, and
+/// returns the distinct old values. Passwords that were already moved to the vault are not
+/// returned.
 QStringList takePasswords(const pugi::xpath_node_set &matches, const QString &attribute)
 {
     QStringList passwords;
@@ -189,12 +190,12 @@ QStringList takePasswords(const pugi::xpath_node_set &matches, const QString &at
         pugi::xml_attribute passwordAttribute = element.attribute(attribute.toUtf8().constData());
         const QString text = QString::fromUtf8(attribute.isEmpty() ? element.text().get()
                                                                    : passwordAttribute.value());
-        if (!passwords.contains(text) && (text != kInVault || !hasAlias(element)))
+        if (!passwords.contains(text) && (text != kVaultPasswordPlaceholder || !hasAlias(element)))
             passwords.append(text);
         if (attribute.isEmpty())
-            element.text().set(kInVault.toUtf8().constData());
+            element.text().set(kVaultPasswordPlaceholder.toUtf8().constData());
         else
-            passwordAttribute.set_value(kInVault.toUtf8().constData());
+            passwordAttribute.set_value(kVaultPasswordPlaceholder.toUtf8().constData());
     }
     return passwords;
 }

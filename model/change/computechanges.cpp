@@ -30,13 +30,13 @@ QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
 {
     QList<FileEdits> files;
     for (const FileTemplate &file : profile.files) {
-        if (!facts.hold(file.when))
+        if (!facts.satisfies(file.when))
             continue;
         const auto existing = std::ranges::find(files, file.path, &FileEdits::path);
         if (existing == files.end())
-            files.append({file.path, file.kind, file.optional, expand(file, facts)});
+            files.append({file.path, file.kind, file.optional, expandEdits(file, facts)});
         else
-            existing->ops.append(expand(file, facts));
+            existing->ops.append(expandEdits(file, facts));
     }
     return files;
 }
@@ -79,7 +79,7 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
 {
     QList<FileChange> files;
     for (const CopyTemplate &copy : profile.copies) {
-        for (const Texts &item : facts.lists.value(copy.forEach)) {
+        for (const TextMap &item : facts.lists.value(copy.forEach)) {
             const QString path = copy.to + u'/' + item[u"item.fileName"_s];
             const Result<QByteArray> bytes = readRegularFile(item[u"item.path"_s]);
             if (!bytes)
@@ -124,7 +124,7 @@ Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
 {
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         const QString url = facts.texts.value(purpose + u".url"_s);
-        if (facts.hold(u"%1.isPlanned !%1.hasPassword"_s.arg(purpose)) &&
+        if (facts.satisfies(u"%1.isPlanned !%1.hasPassword"_s.arg(purpose)) &&
             source.variable.isEmpty() &&
             (source.user != facts.texts.value(purpose + u".user"_s) ||
              !isSameServer(source.url, url) ||
@@ -144,12 +144,12 @@ Result<> checkSharedSources(const Facts &facts, const HomeNames &names)
 {
     QMap<QString, QString> purposeBySource;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        if (!facts.hold(purpose + u".isPlanned"_s))
+        if (!facts.satisfies(purpose + u".isPlanned"_s))
             continue;
         const QString otherPurpose = purposeBySource.value(source.name, purpose);
         purposeBySource.insert(source.name, purpose);
         QStringList factSuffixes{u".url"_s, u".user"_s};
-        if (facts.hold(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, otherPurpose)))
+        if (facts.satisfies(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, otherPurpose)))
             factSuffixes.append(u".plainPassword"_s);
         for (const QString &suffix : std::as_const(factSuffixes)) {
             if (facts.texts.value(purpose + suffix) != facts.texts.value(otherPurpose + suffix))
@@ -171,7 +171,7 @@ QString missingPasswordName(const Facts &facts, const HomeNames &names, const Se
 {
     for (const QString &purpose : names.sources.keys()) {
         if (!secrets.contains(kDatabasePasswordName) &&
-            facts.hold(u"%1.isPlanned %1.hasPassword"_s.arg(purpose)) &&
+            facts.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(purpose)) &&
             facts.texts.value(purpose + u".plainPassword"_s).isEmpty())
             return kDatabasePasswordName;
     }
@@ -180,7 +180,7 @@ QString missingPasswordName(const Facts &facts, const HomeNames &names, const Se
             return change.editId.startsWith("sync."_L1);
         });
     };
-    return facts.hold(u"sync.isSvn !svn.hasPassword"_s) &&
+    return facts.satisfies(u"sync.isSvn !svn.hasPassword"_s) &&
                    std::ranges::any_of(changes.files, changesDeploymentSync)
                ? QString(kSvnPasswordName)
                : QString();
@@ -233,7 +233,7 @@ Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
         (!node.templateNodeId.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return applyEdits(node).map([&](NodeChanges changes) {
-        if (keepsMembership && !m_names->findsMembers)
+        if (keepsMembership && !m_names->hasMemberDiscovery)
             changes.refusalReason =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
@@ -253,7 +253,7 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
         m_names = home.names;
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
     }
-    const Facts facts = m_facts->of(node);
+    const Facts facts = m_facts->forNode(node);
     if (const Result<> checked = checkDatabasePasswords(facts, *m_names).and_then([&] {
             return checkSharedSources(facts, *m_names);
         });

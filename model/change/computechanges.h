@@ -54,7 +54,7 @@ private:
     const Secrets &m_secrets;
     PackReads m_pack;
     std::optional<HomeNames> m_names; ///< The names that the current pack uses for its datasources.
-    std::optional<FactsOfNodes> m_facts;
+    std::optional<NodeFactsBuilder> m_facts;
     QMap<QString, CachedFile> m_files;             ///< The cached files, keyed by relative path.
     std::optional<QList<FileChange>> m_copiedJars; ///< The jars to copy, which all nodes share.
 };

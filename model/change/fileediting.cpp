@@ -128,7 +128,7 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
 Result<> FileEditing::checkNoAlias(const SourceText &source, const EditOp &op) const
 {
     if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
-        op.value == kInVault)
+        op.value == kVaultPasswordPlaceholder)
         return {};
     EditOp aliasLookup = op;
     aliasLookup.location += u"/@svns:secretAlias"_s;

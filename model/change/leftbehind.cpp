@@ -12,11 +12,11 @@ namespace das {
 namespace {
 
 /// Returns the datasources whose database server or password is changed by the plan.
-QList<SourceName> changedSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
+QList<DatasourceInfo> changedSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
 {
-    QList<SourceName> changed;
+    QList<DatasourceInfo> changed;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        if (readJdbcUrl(source.url) && facts.hold(purpose + u".isPlanned"_s) &&
+        if (readJdbcUrl(source.url) && facts.satisfies(purpose + u".isPlanned"_s) &&
             (isNewPassword || !isSameServer(source.url, facts.texts.value(purpose + u".url"_s))))
             changed.append(source);
     }
@@ -25,17 +25,17 @@ QList<SourceName> changedSources(const Facts &facts, const HomeNames &names, boo
 
 /// Returns the datasources that may need a manual update: those that the plan changes but that are
 /// defined in a non-standard file, and custom ones that share a user and server with a changed one.
-QList<SourceName> staleSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
+QList<DatasourceInfo> staleSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
 {
-    QMap<QString, SourceName> stale;
+    QMap<QString, DatasourceInfo> stale;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         if (!source.file.isEmpty() &&
             (isNewPassword || source.url != facts.texts.value(purpose + u".url"_s) ||
              source.user != facts.texts.value(purpose + u".user"_s)))
             stale.insert(source.name, source);
     }
-    for (const SourceName &source : changedSources(facts, names, isNewPassword)) {
-        for (const SourceName &customSource : names.ownSources) {
+    for (const DatasourceInfo &source : changedSources(facts, names, isNewPassword)) {
+        for (const DatasourceInfo &customSource : names.otherSources) {
             if (customSource.user == source.user && isSameServer(customSource.url, source.url))
                 stale.insert(customSource.name, customSource);
         }
@@ -62,8 +62,9 @@ QStringList filesContaining(const QString &address, QStringList paths, const Pac
 
 /// Returns the user store files that name the database host of one of `sources`. A user store can
 /// have its own JDBC URL and password instead of a datasource.
-QStringList userStoresUsingHostsOf(const QList<SourceName> &sources, const ProductProfile &profile,
-                                   const PackSource &pack, const NodeChanges &changes)
+QStringList userStoresUsingHostsOf(const QList<DatasourceInfo> &sources,
+                                   const ProductProfile &profile, const PackSource &pack,
+                                   const NodeChanges &changes)
 {
     if (sources.isEmpty())
         return {};
@@ -71,7 +72,7 @@ QStringList userStoresUsingHostsOf(const QList<SourceName> &sources, const Produ
     for (const QString &name : pack.fileNames(userStoreFolder(profile)))
         stores.append(userStoreFolder(profile) + u'/' + name);
     QStringList matchingFiles;
-    for (const SourceName &source : sources)
+    for (const DatasourceInfo &source : sources)
         matchingFiles += filesContaining(
             u"//"_s + readJdbcUrl(source.url)->host.section(u',', 0, 0), stores, pack, changes);
     matchingFiles.removeDuplicates();
@@ -97,7 +98,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                std::ranges::any_of(file.changes, &Change::secret);
     });
     QStringList notes;
-    for (const SourceName &source : staleSources(facts, names, isNewPassword))
+    for (const DatasourceInfo &source : staleSources(facts, names, isNewPassword))
         notes.append(
             Text::tr(
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")
@@ -110,12 +111,13 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                 "The user store in %1 is not changed; enter a new address or password there too")
                 .arg(pack.describe(path)));
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
-        if (facts.hold(purpose + u".keepsVariable"_s))
+        if (facts.satisfies(purpose + u".keepsVariable"_s))
             notes.append(Text::tr("The password of %1 stays in %2; set a new one there")
                              .arg(source.name, source.variable));
     }
-    if (!names.findsMembers || names.hasAddressOfStart || names.address == "127.0.0.1"_L1 ||
-        names.address.isEmpty() || names.address == facts.texts.value(u"node.ip"_s))
+    if (!names.hasMemberDiscovery || names.setsAddressAtStartup ||
+        names.address == "127.0.0.1"_L1 || names.address.isEmpty() ||
+        names.address == facts.texts.value(u"node.ip"_s))
         return notes;
     QStringList paths;
     for (const EditTemplate &place : profile.places) {

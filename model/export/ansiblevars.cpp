@@ -113,8 +113,8 @@ QStringList portLines(const ProductProfile &profile, const ClusterPlan &plan, co
 {
     QStringList lines;
     for (const EffectivePort &port : portsToOpen(profile, plan, node))
-        lines.append(
-            u"%1/tcp from %2: %3"_s.arg(QString::number(port.number), port.users, port.what));
+        lines.append(u"%1/tcp from %2: %3"_s.arg(QString::number(port.number), port.audience,
+                                                 port.description));
     return lines;
 }
 

@@ -77,7 +77,7 @@ QList<Connection> peersOf(const ClusterPlan &plan, const FreePorts &ports, const
 {
     QSet<QString> own;
     for (const EffectivePort &port : ports.portsOf(node)) {
-        if (port.users == u"cluster"_s)
+        if (port.audience == u"cluster"_s)
             own.insert(port.id);
     }
     QList<Connection> found;
@@ -90,7 +90,7 @@ QList<Connection> peersOf(const ClusterPlan &plan, const FreePorts &ports, const
         for (const EffectivePort &port : ports.portsOf(other)) {
             if (own.contains(port.id))
                 found.append({other.ip, QString::number(port.number),
-                              other.id + u": "_s + port.what, false});
+                              other.id + u": "_s + port.description, false});
         }
     }
     return found;

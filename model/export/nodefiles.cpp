@@ -171,7 +171,7 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
 {
     QList<EffectivePort> ports;
     for (EffectivePort port : effectivePorts(profile, plan, node)) {
-        if (port.users == u"local"_s || port.users == u"none"_s)
+        if (port.audience == u"local"_s || port.audience == u"none"_s)
             continue;
         ports.append(port);
         // The analyzer that leads runs an executor beside the driver, and any may lead: without the

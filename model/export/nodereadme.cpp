@@ -196,8 +196,9 @@ QString portsTable(const ProductProfile &profile, const ClusterPlan &plan, const
                     "They include the port offset %1.\n\n"
                     "| port | who connects | what |\n| --- | --- | --- |\n"_s.arg(node.portOffset);
     for (const EffectivePort &port : portsToOpen(profile, plan, node))
-        table += u"| %1 | %2 | %3 |\n"_s.arg(QString::number(port.number), markdownText(port.users),
-                                             markdownText(port.what));
+        table +=
+            u"| %1 | %2 | %3 |\n"_s.arg(QString::number(port.number), markdownText(port.audience),
+                                        markdownText(port.description));
     return table;
 }
 

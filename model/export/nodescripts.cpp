@@ -249,7 +249,7 @@ QByteArray checkScript(const ProductProfile &profile, const ClusterPlan &plan,
 {
     QStringList own;
     for (const EffectivePort &port : ports.portsOf(node))
-        own.append(u"%1 %2"_s.arg(QString::number(port.number), shellQuoted(port.what)));
+        own.append(u"%1 %2"_s.arg(QString::number(port.number), shellQuoted(port.description)));
     const QList<Connection> connections = services + peersOf(plan, ports, node);
     const QString text =
         scriptHead(node) + assignment("analytics_folder"_L1, profile.analyticsFolder()) +

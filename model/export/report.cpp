@@ -52,7 +52,7 @@ QString nodesHtml(const ProductProfile *profile, const ClusterPlan &plan)
 {
     QList<QList<EffectivePort>> ports = portsOfNodes(plan, profile);
     for (QList<EffectivePort> &own : ports)
-        own.removeIf([](const EffectivePort &port) { return port.users == "local"_L1; });
+        own.removeIf([](const EffectivePort &port) { return port.audience == "local"_L1; });
     QList<QStringList> rows;
     for (const NodePlan &node : plan.nodes) {
         rows.append(

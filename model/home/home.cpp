@@ -29,13 +29,13 @@ void readSources(PackFiles &files, Home &home)
                 return element.value(u"/definition/configuration/"_s.append(name));
             };
             const HomeValue password = value(u"password");
-            const SourceName name{element.value(u"/name"_s).text,
-                                  element.value(u"/jndiConfig/name"_s).text,
-                                  value(u"url").text,
-                                  file.section(u'/', -1),
-                                  value(u"username").text,
-                                  password.alias,
-                                  variablePattern.match(password.text).captured()};
+            const DatasourceInfo name{element.value(u"/name"_s).text,
+                                      element.value(u"/jndiConfig/name"_s).text,
+                                      value(u"url").text,
+                                      file.section(u'/', -1),
+                                      value(u"username").text,
+                                      password.alias,
+                                      variablePattern.match(password.text).captured()};
             const QString type = element.value(u"/definition/@type"_s).text.trimmed();
             home.sources.append({name, type, element.place(), value(u"url"), value(u"username"),
                                  value(u"driverClassName"), value(u"maxActive")});
@@ -71,7 +71,7 @@ void readMounts(PackFiles &files, Home &home)
         const HomeValue config =
             resolveRegistryReference(files, id, u"remoteInstance"_s, u"/id"_s, u"/dbConfig"_s);
         const HomeValue jndiName = dataSourceOf(files, config);
-        const DataSource *source = home.findSource(&SourceName::jndiName, jndiName.text);
+        const DataSource *source = home.findSource(&DatasourceInfo::jndiName, jndiName.text);
         home.mounts.append(
             {element.value(u"@path"_s), id, cacheId, config, jndiName,
              source != nullptr && cacheId.text.trimmed() == source->user + u'@' + source->url});
@@ -109,7 +109,7 @@ void readReferences(PackFiles &files, const ProductProfile &profile, Home &home)
         home.references[u"eventStore"_s] = home.stores.value(kEventStoreName);
     // Product-specific databases have no reference; the product looks up a fixed JNDI name.
     for (const SharedDatabase &shared : sharedDatabases()) {
-        const DataSource *source = home.findSource(&SourceName::jndiName, shared.jndiName);
+        const DataSource *source = home.findSource(&DatasourceInfo::jndiName, shared.jndiName);
         if (source != nullptr && !shared.productPrefixes.front().isEmpty() &&
             shared.existsInProduct(profile.id))
             home.references[shared.key] = {source->jndiName, source->place, true};
@@ -134,10 +134,10 @@ void readMembers(PackFiles &files, Home &home)
             scheme == "wka"_L1 && rangeOrVariable.match(endpoint).hasMatch();
         home.names.members.insert(endpoint, member.place().line);
     }
-    home.names.findsMembers = home.isClustered || home.hasCustomMembership;
+    home.names.hasMemberDiscovery = home.isClustered || home.hasCustomMembership;
     home.names.address = files.value(u"clustering.host"_s).text;
     // A container image has a loopback address here until it starts (facts: clustering, members).
-    home.names.hasAddressOfStart =
+    home.names.setsAddressAtStartup =
         home.isClustered && home.hasCustomMembership && home.names.address == "127.0.0.1"_L1;
 }
 
@@ -173,17 +173,18 @@ void recordSourceNames(Home &home)
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
             (source == localSource && purpose != kLocalKey))
             return;
-        SourceName &name = home.names.sources[purpose] = static_cast<const SourceName &>(*source);
+        DatasourceInfo &name = home.names.sources[purpose] =
+            static_cast<const DatasourceInfo &>(*source);
         if (name.file == file)
             name.file.clear();
     };
     recordSource(kLocalKey, "master-datasources.xml"_L1);
     for (const SharedDatabase &shared : sharedDatabases())
         recordSource(shared.key, shared.datasourceFile);
-    const QList<SourceName> assignedSources = home.names.sources.values();
+    const QList<DatasourceInfo> assignedSources = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
-        if (std::ranges::count(assignedSources, source.name, &SourceName::name) == 0)
-            home.names.ownSources.append(source);
+        if (std::ranges::count(assignedSources, source.name, &DatasourceInfo::name) == 0)
+            home.names.otherSources.append(source);
     }
 }
 
@@ -213,24 +214,24 @@ void recordRegistryNames(Home &home)
 void recordStoreNames(Home &home)
 {
     const DataSource *eventSource =
-        home.findSource(&SourceName::name, home.stores.value(kEventStoreName).text);
+        home.findSource(&DatasourceInfo::name, home.stores.value(kEventStoreName).text);
     if (eventSource != nullptr && eventSource->type == "HBASE"_L1 &&
         isUsableInXmlPath(eventSource->name))
         home.names.hbaseSource = eventSource->name;
     for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
-        const DataSource *source = home.findSource(&SourceName::name, reference.text);
+        const DataSource *source = home.findSource(&DatasourceInfo::name, reference.text);
         if (source == nullptr || source == eventSource || isEmbeddedUrl(source->url))
             continue;
         if (source->type == "HDFS"_L1 && isUsableInXmlPath(source->name))
             home.names.hdfsSource = source->name;
         else if (eventSource == nullptr || source->url.isEmpty() || source->url != eventSource->url)
-            home.names.settledStores.insert(store);
+            home.names.preservedStores.insert(store);
     }
 }
 
 } // namespace
 
-const DataSource *Home::findSource(QString SourceName::*key, const QString &name) const
+const DataSource *Home::findSource(QString DatasourceInfo::*key, const QString &name) const
 {
     const auto found = std::ranges::find(sources, name, key);
     return name.isEmpty() || found == sources.end() ? nullptr : &*found;
@@ -239,7 +240,7 @@ const DataSource *Home::findSource(QString SourceName::*key, const QString &name
 const DataSource *Home::sourceFor(const QString &purpose) const
 {
     const bool isStore = purpose == "processedData"_L1 || purpose == "eventStore"_L1;
-    return findSource(isStore ? &SourceName::name : &SourceName::jndiName,
+    return findSource(isStore ? &DatasourceInfo::name : &DatasourceInfo::jndiName,
                       references.value(purpose).text);
 }
 

@@ -11,7 +11,7 @@ namespace das {
 
 /// A datasource that is defined in an installation folder and is not commented out. Like the
 /// product, the reader does not trim its names (facts: files, values).
-struct DataSource : SourceName {
+struct DataSource : DatasourceInfo {
     QString type; ///< The type of the definition, such as "RDBMS", "HBASE" or "HDFS".
     Place place;
     HomeValue urlValue, userValue, driver;
@@ -46,7 +46,7 @@ struct Home {
     HomeNames names;
 
     /// Returns the first datasource whose member `key` equals `name`, or nullptr if there is none.
-    const DataSource *findSource(QString SourceName::*key, const QString &name) const;
+    const DataSource *findSource(QString DatasourceInfo::*key, const QString &name) const;
     /// Returns the datasource for a key of `references`, or nullptr if there is none.
     const DataSource *sourceFor(const QString &purpose) const;
     /// Returns the first mount of a registry path, or an empty Mount if the path is not mounted.

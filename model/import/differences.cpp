@@ -151,8 +151,8 @@ void ImportState::addToSummary(const QString &settingName, const Observations &o
 void reportPlannedChanges(ImportState &state)
 {
     for (const HomeReading &home : std::as_const(state.homes)) {
-        const Facts facts = FactsOfNodes(state.profile, state.plan, {}, home.names)
-                                .of(state.plan.nodes[home.nodeIndex]);
+        const Facts facts = NodeFactsBuilder(state.profile, state.plan, {}, home.names)
+                                .forNode(state.plan.nodes[home.nodeIndex]);
         for (const EditTemplate &place : state.profile.places) {
             const QString &id = place.op.id;
             const HomeValue value = home.valueFor(id);
@@ -160,9 +160,9 @@ void reportPlannedChanges(ImportState &state)
                                                 id.startsWith("clustering."_L1) &&
                                                 id != "clustering.enable"_L1;
             if (place.op.reason.isEmpty() || value.place.line == 0 || !value.alias.isEmpty() ||
-                isUnusedClusterSetting || home.ignoresSetting(id) || !facts.hold(place.when))
+                isUnusedClusterSetting || home.ignoresSetting(id) || !facts.satisfies(place.when))
                 continue;
-            const QString wanted = filledIn(place.op.value, facts);
+            const QString wanted = fillPlaceholders(place.op.value, facts);
             if (wouldChange(value, place.op, wanted) && !state.isReported(value.place))
                 state.addIssue(home, value.place,
                                differenceIssue(place, home, withoutUrlPassword(value.text),

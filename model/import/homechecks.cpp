@@ -34,7 +34,7 @@ void checkFiles(ImportState &state, const HomeReading &home)
                         Text::tr("The server ignores the line."),
                         Text::tr("Add a space after %1").arg(key.text)});
     for (const DataSource &source : home.sources) {
-        const DataSource *first = home.findSource(&SourceName::name, source.name);
+        const DataSource *first = home.findSource(&DatasourceInfo::name, source.name);
         if (first != &source && first != nullptr)
             state.addIssue(
                 home, source.place,
@@ -89,7 +89,7 @@ void checkReferences(ImportState &state, const HomeReading &home)
 void checkStores(ImportState &state, const HomeReading &home)
 {
     for (const auto &[store, reference] : home.stores.asKeyValueRange()) {
-        const DataSource *source = home.findSource(&SourceName::name, reference.text);
+        const DataSource *source = home.findSource(&DatasourceInfo::name, reference.text);
         if (source == nullptr && !state.isReported(reference.place))
             reportMissingSource(state, home, store, reference);
         else if (source != nullptr && isEmbeddedUrl(source->url) &&
@@ -147,7 +147,7 @@ void checkMounts(ImportState &state, const HomeReading &home)
     }
     // The product uses the cacheId only if an instance has no dbConfig (facts: registry, cacheid).
     const Mount mount = home.mounts.value(0);
-    const DataSource *source = home.findSource(&SourceName::jndiName, mount.dataSource.text);
+    const DataSource *source = home.findSource(&DatasourceInfo::jndiName, mount.dataSource.text);
     if (source != nullptr && mount.cacheId.isThere && !mount.hasExpectedCacheId &&
         !source->url.isEmpty() && source->userValue.alias.isEmpty() &&
         withoutUrlPassword(source->url) == source->url)

@@ -37,7 +37,7 @@ constexpr DatasourceField kDatasourceFields[]{
 
 /// Splits a datasource into the fields of kDatasourceFields. A URL that cannot be split is stored
 /// whole: as "url" with a {database} placeholder, or as "ownUrl" if no database name is recognized.
-Texts datasourceFields(const DataSource &source)
+TextMap datasourceFields(const DataSource &source)
 {
     const QString url = withoutUrlPassword(source.url);
     const DatabaseType &type =
@@ -107,9 +107,9 @@ struct DatabasePurpose {
     Database *database = nullptr;
     QMap<QString, Observations> observations = {};
     /// The majority values of the connection fields, or empty if there is no common server.
-    Texts serverFields = {};
+    TextMap serverFields = {};
     /// The majority values of the remaining fields, such as the user and the database name.
-    Texts databaseFields = {};
+    TextMap databaseFields = {};
 };
 
 /// Collects each node's datasource fields for one database. An embedded H2 database is accepted if

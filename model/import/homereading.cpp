@@ -62,7 +62,7 @@ Result<HomeReading> readHomeForImport(const OpenedHome &opened, const ProductPro
     HomeReading home{readHome(files, profile)};
     home.snapshot = dynamic_cast<const Snapshot *>(opened.pack.get());
     home.path = home.snapshot == nullptr ? opened.path : home.snapshot->home;
-    const Facts facts = FactsOfNodes(profile, {}, {}, home.names).of({});
+    const Facts facts = NodeFactsBuilder(profile, {}, {}, home.names).forNode({});
     for (const EditTemplate &place : profile.places) {
         if (place.op.secret || place.op.location.contains("${item."_L1))
             continue;

@@ -148,7 +148,7 @@ void importSettings(ImportState &state)
 {
     const Facts product = flagFactsFor(state.profile, {}, {});
     for (const EditTemplate &place : state.profile.places) {
-        if (product.hold(place.when.split(u' ').filter(u"product."_s).join(u' ')))
+        if (product.satisfies(place.when.split(u' ').filter(u"product."_s).join(u' ')))
             importPlace(state, place);
     }
     importDerivedSettings(state);
@@ -160,7 +160,7 @@ void importSettings(ImportState &state)
         if (node.heapSize == state.profile.traits.heapSize || megabytesOf(node.heapSize) < 256)
             node.heapSize.clear();
         // Before a container starts, only its HA settings contain the node's real address.
-        if (home.names.hasAddressOfStart && home.isHaWorker)
+        if (home.names.setsAddressAtStartup && home.isHaWorker)
             node.ip = home.valueFor(u"ha.eventSync"_s).text;
     }
 }

@@ -87,7 +87,7 @@ HomeValue PackElement::value(const QString &path) const
 HomeValue PackFiles::value(const EditTemplate &place, const Facts &facts)
 {
     const PackDocument &file = document(place.path, place.kind, place.isOptional);
-    const QString at = filledIn(place.op.location, facts);
+    const QString at = fillPlaceholders(place.op.location, facts);
     HomeValue value = place.kind == DocumentKind::Xml     ? PackElement{&file}.value(at)
                       : place.kind == DocumentKind::Shell ? valueInScript(file, place.op)
                                                           : propertyIn(file, at);
@@ -142,7 +142,7 @@ QStringList PackFiles::edited()
             continue;
         const HomeValue found = value(place, facts);
         const QString text = found.text.trimmed();
-        const QString stock = filledIn(*place.stock, facts);
+        const QString stock = fillPlaceholders(*place.stock, facts);
         const bool isStock =
             stock.endsWith(u'*') ? text.startsWith(stock.chopped(1)) : text == stock;
         if (found.isThere && (!found.alias.isEmpty() || !(text.isEmpty() || isStock)))

@@ -6,36 +6,40 @@ namespace das {
 
 namespace {
 
-/// No DatabaseType, but its pools need a query that it takes.
-constexpr auto kDb2 = "jdbc:db2:"_L1;
-constexpr auto kDb2Query = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
+/// DB2 has no DatabaseType, but its connection pools still need a validation query that DB2
+/// accepts.
+constexpr auto kDb2Scheme = "jdbc:db2:"_L1;
+constexpr auto kDb2ValidationQuery = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
 
-/// A database as a node opens it.
-struct Opened {
-    QString key; ///< of its purpose
+/// A database together with the JDBC URL and user that one node uses to connect to it.
+struct NodeDatabase {
+    QString key; ///< The purpose key, such as "users" or "local".
     Database database;
     QString url;
     QString user;
     bool isPlanned = false;
     TableSource tables = TableSource::ServerScript;
-    bool isApart = false; ///< this node has it where no connection leads
+    bool hasNodeUrl = false; ///< True if the node overrides the JDBC URL of this database.
 };
 
-QList<Opened> openedBy(const ClusterPlan &plan, const NodePlan &node)
+QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &node)
 {
     const Database local = localRegistryDatabase(plan, node);
-    QList<Opened> opened{{kLocalKey, local, jdbcUrl(plan, local), userOf(plan, local),
-                          !local.isEmbedded && !(local.name.isEmpty() && local.url.isEmpty()),
-                          TableSource::ServerScript, !node.databaseUrl.isEmpty()}};
+    QList<NodeDatabase> databases{
+        {kLocalKey, local, jdbcUrl(plan, local), userOf(plan, local),
+         !local.isEmbedded && !(local.name.isEmpty() && local.url.isEmpty()),
+         TableSource::ServerScript, !node.databaseUrl.isEmpty()}};
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
-        opened.append({shared.key, database, jdbcUrl(plan, database), userOf(plan, database),
-                       shared.isNeededBy(plan) && database.isPlanned(), shared.tables});
+        databases.append({shared.key, database, jdbcUrl(plan, database), userOf(plan, database),
+                          shared.isNeededBy(plan) && database.isPlanned(), shared.tables});
     }
-    return opened;
+    return databases;
 }
 
-/// Whether the vault may hold its password: Spark's executors have to read some without it.
+/// Returns the name of the flag that allows storing the database's password in Secure Vault. The
+/// flag depends on the kind of database, because Spark's executors read some passwords without the
+/// vault.
 QString vaultFlagOf(TableSource tables)
 {
     if (tables == TableSource::Product || tables == TableSource::Manual)
@@ -43,92 +47,107 @@ QString vaultFlagOf(TableSource tables)
     return tables == TableSource::SparkScripts ? u"vault.coversStatistics"_s : u"vault.isOn"_s;
 }
 
-/// The URL as the home has it, where that means the same. Only the account's password is taken out,
-/// for a new one: without that of a keystore the driver could not read it.
-QString urlFor(const Opened &opened, const SourceName &source, bool hasPassword = true)
+/// Returns the JDBC URL to write. An equivalent existing URL is kept, unless it contains the user's
+/// password and a new password is being set. Keystore passwords in the existing URL are preserved,
+/// because the driver needs them.
+QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &source,
+                   bool hasPassword = true)
 {
-    const bool isSame =
-        isSameUrl(withoutUrlPassword(source.url), opened.url) &&
+    const bool keepsCurrentUrl =
+        isSameUrl(withoutUrlPassword(source.url), nodeDatabase.url) &&
         !(hasPassword && readJdbcUrl(source.url).value_or(DatabaseUrl()).hadPassword);
-    return isSame ? source.url : withKeystorePasswords(opened.url, source.url);
+    return keepsCurrentUrl ? source.url : withKeystorePasswords(nodeDatabase.url, source.url);
 }
 
-/// Nothing where the pack signs in with it already, and where nobody gave it; but a new account of
-/// the first connection needs one.
-std::optional<QString> passwordFor(const Opened &opened, const ClusterPlan &plan,
-                                   const Secrets &secrets, const SourceName &source)
+/// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
+/// Returns an empty string if the user of the first connection changes and no password was
+/// supplied.
+std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const ClusterPlan &plan,
+                                       const Secrets &secrets, const DatasourceInfo &source)
 {
-    const QString own = databasePasswordName(opened.key);
-    if (secrets.contains(own))
-        return secrets.value(own);
-    const DatabaseConnection &connection = plan.connectionOf(opened.database);
-    // One password may do for all accounts of a server; one that works stays.
-    const bool isNewAccount = effectiveUser(source.url, source.user) != opened.user &&
-                              (opened.isApart || opened.database.url.isEmpty());
-    const bool isSettled = opened.isApart && urlFor(opened, source) == source.url;
-    if (!isNewAccount && (isSettled || opened.user != connection.user))
+    const QString ownPasswordName = databasePasswordName(nodeDatabase.key);
+    if (secrets.contains(ownPasswordName))
+        return secrets.value(ownPasswordName);
+    const DatabaseConnection &connection = plan.connectionOf(nodeDatabase.database);
+    // The connection's password may serve all users of a server, but a different user that the
+    // datasource already signs in with keeps its existing password.
+    const bool isUserChanged = effectiveUser(source.url, source.user) != nodeDatabase.user &&
+                               (nodeDatabase.hasNodeUrl || nodeDatabase.database.url.isEmpty());
+    const bool isNodeUrlUnchanged =
+        nodeDatabase.hasNodeUrl && urlToWrite(nodeDatabase, source) == source.url;
+    if (!isUserChanged && (isNodeUrlUnchanged || nodeDatabase.user != connection.user))
         return std::nullopt;
     const std::optional<QString> password = passwordOf(plan, secrets, connection);
-    return password || !isNewAccount || &connection != &plan.connection() ? password : QString();
+    return password || !isUserChanged || &connection != &plan.connection() ? password : QString();
 }
 
-/// A vault that is encrypted already gets no more passwords: they would stay plain text there, and
-/// the next start would fail (facts: vault, ciphertool.sh).
-void addPassword(Facts &facts, const Opened &opened, const SourceName &source,
-                 std::optional<QString> password)
+/// Adds the password and Secure Vault facts of a datasource. An already encrypted vault gets no new
+/// alias, because its plain-text password would make the next start fail (facts: vault,
+/// ciphertool.sh).
+void addPasswordFacts(Facts &facts, const NodeDatabase &nodeDatabase, const DatasourceInfo &source,
+                      std::optional<QString> password)
 {
-    facts.flags[opened.key + u".keepsVariable"_s] =
-        opened.isPlanned && password && !source.variable.isEmpty();
-    if (!source.variable.isEmpty()) // the product fills it in (facts: files, values)
+    facts.flags[nodeDatabase.key + u".keepsVariable"_s] =
+        nodeDatabase.isPlanned && password && !source.variable.isEmpty();
+    // Keep a ${name} placeholder, which the server resolves at startup (facts: files, values).
+    if (!source.variable.isEmpty())
         password.reset();
     const bool hasAlias = !source.alias.isEmpty();
-    const bool getsAlias = !hasAlias && source.variable.isEmpty() &&
-                           facts.hold(vaultFlagOf(opened.tables) + u" !vault.isEncrypted"_s);
-    const bool isInVault = getsAlias || (hasAlias && facts.hold(u"vault.isOn"_s));
-    facts.texts[opened.key + u".alias"_s] =
+    const bool getsAlias =
+        !hasAlias && source.variable.isEmpty() &&
+        facts.satisfies(vaultFlagOf(nodeDatabase.tables) + u" !vault.isEncrypted"_s);
+    const bool isInVault = getsAlias || (hasAlias && facts.satisfies(u"vault.isOn"_s));
+    facts.texts[nodeDatabase.key + u".alias"_s] =
         hasAlias ? source.alias : u"Datasources.%1.Configuration.Password"_s.arg(source.name);
-    facts.texts[opened.key + u".password"_s] = isInVault ? kInVault : password.value_or(QString());
-    facts.texts[opened.key + u".plainPassword"_s] = password.value_or(QString());
-    facts.flags[opened.key + u".hasPassword"_s] = password.has_value();
-    facts.flags[opened.key + u".getsAlias"_s] = getsAlias;
-    facts.flags[opened.key + u".isInVault"_s] = isInVault;
+    facts.texts[nodeDatabase.key + u".password"_s] =
+        isInVault ? kVaultPasswordPlaceholder : password.value_or(QString());
+    facts.texts[nodeDatabase.key + u".plainPassword"_s] = password.value_or(QString());
+    facts.flags[nodeDatabase.key + u".hasPassword"_s] = password.has_value();
+    facts.flags[nodeDatabase.key + u".getsAlias"_s] = getsAlias;
+    facts.flags[nodeDatabase.key + u".isInVault"_s] = isInVault;
 }
 
-void addSource(Facts &facts, const Opened &opened, const SourceName &source,
-               const DatabaseConnection &connection)
+void addDatasourceFacts(Facts &facts, const NodeDatabase &nodeDatabase,
+                        const DatasourceInfo &source, const DatabaseConnection &connection)
 {
-    const QString key = opened.key + u'.';
-    const QString url = urlFor(opened, source, facts.hold(key + u"hasPassword"_s));
-    // Beside an account in the URL another may stand that the driver does not look at.
-    const bool isSettled = !source.user.isEmpty() && url == source.url &&
-                           effectiveUser(source.url, source.user) == opened.user;
-    const DatabaseType *present = databaseTypeOf(source.url);
-    const DatabaseType *named = databaseTypeOf(opened.url);
-    const DatabaseType &type = named == nullptr ? *connection.type : *named;
-    const bool isDb2 = opened.url.startsWith(kDb2);
+    const QString key = nodeDatabase.key + u'.';
+    const QString url = urlToWrite(nodeDatabase, source, facts.satisfies(key + u"hasPassword"_s));
+    // Keep the datasource's user element if the effective user is correct. The element may differ,
+    // because a user in the URL can take precedence over it.
+    const bool keepsCurrentUser = !source.user.isEmpty() && url == source.url &&
+                                  effectiveUser(source.url, source.user) == nodeDatabase.user;
+    const DatabaseType *currentType = databaseTypeOf(source.url);
+    const DatabaseType *plannedType = databaseTypeOf(nodeDatabase.url);
+    const DatabaseType &type = plannedType == nullptr ? *connection.type : *plannedType;
+    const bool isDb2 = nodeDatabase.url.startsWith(kDb2Scheme);
     facts.texts[key + u"source"_s] = source.name;
     facts.texts[key + u"jndiName"_s] = source.jndiName;
     facts.texts[key + u"url"_s] = url;
-    facts.texts[key + u"user"_s] = isSettled ? source.user : opened.user;
-    facts.texts[key + u"driverClass"_s] = driverClassOf(connection, opened.url);
-    facts.texts[key + u"validationQuery"_s] = isDb2 ? kDb2Query : type.validationQuery;
-    facts.flags[key + u"isPlanned"_s] = opened.isPlanned && source.file.isEmpty();
-    // That of the stock datasources serves MySQL; one that works stays.
+    facts.texts[key + u"user"_s] = keepsCurrentUser ? source.user : nodeDatabase.user;
+    facts.texts[key + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
+    facts.texts[key + u"validationQuery"_s] = isDb2 ? kDb2ValidationQuery : type.validationQuery;
+    facts.flags[key + u"isPlanned"_s] = nodeDatabase.isPlanned && source.file.isEmpty();
+    // The original validation query works with MySQL, so replace a query only for a new server
+    // type.
     facts.flags[key + u"needsQuery"_s] =
-        isDb2 ? !source.url.startsWith(kDb2)
-              : present != &type && (present != nullptr || !isMySql(type));
-    // Where the tables are there already, or on a server that may be too old, nothing changes.
-    const bool isNew = opened.isPlanned && present != &type;
-    const bool holdsRecords = opened.tables == TableSource::Product;
+        isDb2 ? !source.url.startsWith(kDb2Scheme)
+              : currentType != &type && (currentType != nullptr || !isMySql(type));
+    // Apply the SQL Server and PostgreSQL corrections only when a datasource moves to that server
+    // type. An existing database already has its tables, and its server may be too old for the
+    // corrections.
+    const bool isTypeChanged = nodeDatabase.isPlanned && currentType != &type;
+    const bool isRecordStore = nodeDatabase.tables == TableSource::Product;
     facts.flags[u"spark.comesToSqlServer"_s] |=
-        isNew && type.name == "sqlserver"_L1 &&
-        (holdsRecords || opened.tables == TableSource::SparkScripts);
+        isTypeChanged && type.name == "sqlserver"_L1 &&
+        (isRecordStore || nodeDatabase.tables == TableSource::SparkScripts);
     facts.flags[u"spark.comesToPostgreSql"_s] |=
-        isNew && type.name == "postgresql"_L1 && holdsRecords;
+        isTypeChanged && type.name == "postgresql"_L1 && isRecordStore;
 }
 
-/// The cacheId is user@URL of its datasource, exactly (facts: registry, cacheid).
-void addInstance(Facts &facts, const QString &key, const InstanceName &instance)
+/// Adds the facts of a remote registry instance. Its cacheId is exactly "user@URL" of its
+/// datasource (facts: registry, cacheid).
+void addRegistryInstanceFacts(Facts &facts, const QString &key,
+                              const RegistryInstanceInfo &instance)
 {
     facts.texts[key + u".instance"_s] = instance.id;
     facts.texts[key + u".configuration"_s] = instance.configuration;
@@ -141,13 +160,15 @@ void addInstance(Facts &facts, const QString &key, const InstanceName &instance)
 
 HomeNames stockNames(const ProductProfile &profile)
 {
-    const auto added = [](const QString &name) { return SourceName{name, u"jdbc/"_s + name}; };
+    const auto datasourceNamed = [](const QString &name) {
+        return DatasourceInfo{name, u"jdbc/"_s + name};
+    };
     HomeNames names;
     names.sources.insert(kLocalKey, {u"WSO2_CARBON_DB"_s, u"jdbc/WSO2CarbonDB"_s});
     for (const SharedDatabase &shared : sharedDatabases())
         names.sources.insert(shared.key, {shared.datasourceName, shared.jndiName});
-    names.sources.insert(u"users"_s, added(profile.traits.userDataSource));
-    names.sources.insert(u"registry"_s, added(profile.traits.registryDataSource));
+    names.sources.insert(u"users"_s, datasourceNamed(profile.traits.userDataSource));
+    names.sources.insert(u"registry"_s, datasourceNamed(profile.traits.registryDataSource));
     names.registry = {u"gov"_s, u"govregistry"_s};
     names.configRegistry = {u"config"_s, u"configregistry"_s};
     names.configMountInstance = names.registry.id;
@@ -158,15 +179,16 @@ HomeNames stockNames(const ProductProfile &profile)
 void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                       const Secrets &secrets, const HomeNames &names)
 {
-    for (const Opened &opened : openedBy(plan, node)) {
-        const SourceName source = names.sources.value(opened.key);
-        addPassword(facts, opened, source, passwordFor(opened, plan, secrets, source));
-        addSource(facts, opened, source, plan.connectionOf(opened.database));
+    for (const NodeDatabase &nodeDatabase : databasesOfNode(plan, node)) {
+        const DatasourceInfo source = names.sources.value(nodeDatabase.key);
+        addPasswordFacts(facts, nodeDatabase, source,
+                         passwordToWrite(nodeDatabase, plan, secrets, source));
+        addDatasourceFacts(facts, nodeDatabase, source, plan.connectionOf(nodeDatabase.database));
     }
-    addInstance(facts, u"registry"_s, names.registry);
-    addInstance(facts, u"configRegistry"_s, names.configRegistry);
+    addRegistryInstanceFacts(facts, u"registry"_s, names.registry);
+    addRegistryInstanceFacts(facts, u"configRegistry"_s, names.configRegistry);
     const QString &path = plan.registry.configPath;
-    facts.texts[u"configMount.instance"_s] = facts.hold(u"configRegistry.isPlanned"_s)
+    facts.texts[u"configMount.instance"_s] = facts.satisfies(u"configRegistry.isPlanned"_s)
                                                  ? names.configRegistry.id
                                                  : names.configMountInstance;
     facts.texts[u"configMount.target"_s] = path.isEmpty() ? kConfigMount : path;
@@ -183,7 +205,7 @@ QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &
     const Facts facts = flagFactsFor(profile, plan, analyzer);
     QStringList files;
     for (const SharedDatabase &shared : sharedDatabases()) {
-        if (shared.isNeededBy(plan) && !facts.hold(vaultFlagOf(shared.tables)) &&
+        if (shared.isNeededBy(plan) && !facts.satisfies(vaultFlagOf(shared.tables)) &&
             !files.contains(shared.datasourceFile))
             files.append(shared.datasourceFile);
     }

@@ -4,22 +4,24 @@ namespace das {
 
 namespace {
 
-/// Plain text and the name of a placeholder, in turn; plain text comes last.
-QStringList partsOf(const QString &text)
+/// Splits `text` at its ${name} placeholders. Even indexes of the result hold literal text and odd
+/// indexes hold placeholder names. The first and last entries are always literal text.
+QStringList splitAtPlaceholders(const QString &text)
 {
     QStringList parts;
-    qsizetype copied = 0;
-    for (qsizetype at = text.indexOf(u"${"); at >= 0; at = text.indexOf(u"${", copied)) {
-        const qsizetype end = text.indexOf(u'}', at);
+    qsizetype consumed = 0;
+    for (qsizetype start = text.indexOf(u"${"); start >= 0; start = text.indexOf(u"${", consumed)) {
+        const qsizetype end = text.indexOf(u'}', start);
         if (end < 0)
             break;
-        parts << text.sliced(copied, at - copied) << text.sliced(at + 2, end - at - 2);
-        copied = end + 1;
+        parts << text.sliced(consumed, start - consumed) << text.sliced(start + 2, end - start - 2);
+        consumed = end + 1;
     }
-    return parts << text.mid(copied);
+    return parts << text.mid(consumed);
 }
 
-QString filled(const QStringList &parts, const Facts &facts, const Texts &item, bool isXml)
+QString joinWithValues(const QStringList &parts, const Facts &facts, const TextMap &item,
+                       bool isXml)
 {
     QString text = parts.first();
     for (qsizetype i = 1; i < parts.size(); i += 2) {
@@ -29,11 +31,12 @@ QString filled(const QStringList &parts, const Facts &facts, const Texts &item, 
     return text;
 }
 
-EditOp filledOp(EditOp op, const Facts &facts, const Texts &item)
+EditOp fillEditPlaceholders(EditOp op, const Facts &facts, const TextMap &item)
 {
-    op.location = filled(partsOf(op.location), facts, item, false);
-    op.insertAfter = filled(partsOf(op.insertAfter), facts, item, false);
-    op.value = filled(partsOf(op.value), facts, item, op.verb == EditVerb::Ensure);
+    op.location = joinWithValues(splitAtPlaceholders(op.location), facts, item, false);
+    op.insertAfter = joinWithValues(splitAtPlaceholders(op.insertAfter), facts, item, false);
+    op.value =
+        joinWithValues(splitAtPlaceholders(op.value), facts, item, op.verb == EditVerb::Ensure);
     return op;
 }
 
@@ -41,34 +44,34 @@ EditOp filledOp(EditOp op, const Facts &facts, const Texts &item)
 
 QStringList placeholdersIn(const QString &text)
 {
-    const QStringList parts = partsOf(text);
+    const QStringList parts = splitAtPlaceholders(text);
     QStringList names;
     for (qsizetype i = 1; i < parts.size(); i += 2)
         names.append(parts[i]);
     return names;
 }
 
-QString filledIn(const QString &text, const Facts &facts)
+QString fillPlaceholders(const QString &text, const Facts &facts)
 {
-    return filled(partsOf(text), facts, {}, false);
+    return joinWithValues(splitAtPlaceholders(text), facts, {}, false);
 }
 
-QList<EditOp> expand(const FileTemplate &file, const Facts &facts)
+QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts)
 {
     QList<EditOp> ops;
     for (const EditTemplate &edit : file.edits) {
-        if (!facts.hold(edit.when))
+        if (!facts.satisfies(edit.when))
             continue;
-        const QList<Texts> items = facts.lists.value(edit.forEach, {Texts()});
+        const QList<TextMap> items = facts.lists.value(edit.forEach, {TextMap()});
         if (edit.op.verb == EditVerb::SetChildren) {
-            EditOp &op = ops.emplaceBack(filledOp(edit.op, facts, {}));
+            EditOp &op = ops.emplaceBack(fillEditPlaceholders(edit.op, facts, {}));
             op.value.clear();
-            const QStringList fragment = partsOf(edit.op.value);
-            for (const Texts &item : items)
-                op.items.append(filled(fragment, facts, item, true));
+            const QStringList fragment = splitAtPlaceholders(edit.op.value);
+            for (const TextMap &item : items)
+                op.items.append(joinWithValues(fragment, facts, item, true));
         } else {
-            for (const Texts &item : items)
-                ops.append(filledOp(edit.op, facts, item));
+            for (const TextMap &item : items)
+                ops.append(fillEditPlaceholders(edit.op, facts, item));
         }
     }
     return ops;

@@ -11,52 +11,60 @@ namespace das {
 
 namespace {
 
-/// A start ends only when this many nodes that run such tasks are up: 2, the stock value, where
-/// they start together, else 1 (facts: clustering, task servers). Receivers are the first step of
-/// startOrder(); an analyzer that is a receiver starts in that step too, and must not wait for one
-/// of the next.
+/// Returns the taskServerCount for tasks-config.xml. A server finishes starting only when this many
+/// nodes offer each kind of task (facts: clustering, task servers).
+///
+/// The result is the default of 2 if receivers and analyzers each start at least in pairs,
+/// otherwise
+/// 1. An analyzer that is also a receiver starts in the first step of startOrder(), and must not
+/// wait for an analyzer of the next step.
 int taskServerCount(const ClusterPlan &plan)
 {
-    const auto count = [&plan](Roles roles) {
+    const auto countNodesWith = [&plan](Roles roles) {
         return std::ranges::count_if(
             plan.nodes, [roles](const NodePlan &node) { return node.roles.testFlags(roles); });
     };
-    const bool startInPairs = count(Role::Receiver) >= 2 && count(Role::Analyzer) >= 2 &&
-                              count(Role::Receiver | Role::Analyzer) != 1;
-    return startInPairs ? 2 : 1;
+    const bool startsInPairs = countNodesWith(Role::Receiver) >= 2 &&
+                               countNodesWith(Role::Analyzer) >= 2 &&
+                               countNodesWith(Role::Receiver | Role::Analyzer) != 1;
+    return startsInPairs ? 2 : 1;
 }
 
-/// Nodes that are not in the list of members become known through one that is (facts: clustering,
-/// members).
+/// Returns true if `node` belongs in the list of well-known members. Other nodes join the cluster
+/// through a well-known member (facts: clustering, members).
 bool isWellKnown(const ClusterPlan &plan, const NodePlan &node)
 {
-    const std::optional<Role> only = plan.cluster.wellKnownMembers;
-    return !only || node.roles.testFlag(*only);
+    const std::optional<Role> wellKnownRole = plan.cluster.wellKnownMembers;
+    return !wellKnownRole || node.roles.testFlag(*wellKnownRole);
 }
 
-/// Whether a home lists all that it has to, and nobody whom the plan does not know.
-bool listsMembers(const ClusterPlan &plan, const NodePlan &own, QHash<QString, qint64> listed)
+/// Returns true if `listedMembers`, the existing member list of `currentNode`, is not empty,
+/// contains every other well-known member, and contains no address outside the plan.
+bool isMemberListComplete(const ClusterPlan &plan, const NodePlan &currentNode,
+                          QHash<QString, qint64> listedMembers)
 {
-    const auto isListed = [&](const NodePlan &node) {
-        return listed.remove(node.endpoint()) || !isWellKnown(plan, node) || node.id == own.id;
+    const auto isAccountedFor = [&](const NodePlan &node) {
+        return listedMembers.remove(node.endpoint()) || !isWellKnown(plan, node) ||
+               node.id == currentNode.id;
     };
-    return !listed.isEmpty() && std::ranges::all_of(plan.nodes, isListed) && listed.isEmpty();
+    return !listedMembers.isEmpty() && std::ranges::all_of(plan.nodes, isAccountedFor) &&
+           listedMembers.isEmpty();
 }
 
-/// Each setting is a text, "spark.masterCount", and a flag of that name, which holds unless it is
-/// empty, 0 or false.
-void addSettings(Facts &facts, QLatin1StringView name, const auto &part)
+/// Adds each setting of `part` as a text, such as "spark.masterCount", and as a flag of the same
+/// name. The flag is false if the value is empty, 0 or false.
+void addSettings(Facts &facts, QLatin1StringView prefix, const auto &part)
 {
     for (const Setting &setting : settingsOf(part)) {
         const QVariant value = setting.accessor.read(&part);
-        const QString key = name + u'.' + setting.key;
+        const QString key = prefix + u'.' + setting.key;
         facts.texts[key] = valueToText(value);
         const bool isNumber = value.typeId() == QMetaType::Bool || value.typeId() == QMetaType::Int;
         facts.flags[key] = isNumber ? value.toBool() : !facts.texts[key].isEmpty();
     }
 }
 
-/// What the home has already stays as it is.
+/// Adds the facts that let profiles preserve the existing configuration of an installation folder.
 void addHomeFacts(Facts &facts, const HomeNames &names, int taskServers)
 {
     facts.texts[u"hbase.source"_s] = names.hbaseSource;
@@ -64,35 +72,37 @@ void addHomeFacts(Facts &facts, const HomeNames &names, int taskServers)
     facts.texts[u"tasks.serverCount"_s] = QString::number(taskServers);
     facts.flags.insert({
         {u"tasks.isTooHigh"_s, names.taskServerCount < 0 || names.taskServerCount > taskServers},
-        {u"node.hasAddressOfStart"_s, names.hasAddressOfStart},
+        {u"node.hasAddressOfStart"_s, names.setsAddressAtStartup},
         {u"node.isPresenter"_s, names.isPresenter},
         {u"node.usesStorm"_s, names.usesStorm},
         {u"node.hasOffsetOption"_s, names.hasOffsetOption},
         {u"node.isInHa"_s, names.isInHa},
         {u"vault.isEncrypted"_s, names.isVaultEncrypted},
-        {u"eventsWo.isOpen"_s, !names.settledStores.contains(u"EVENT_STORE_WO"_s)},
-        {u"indexStaging.isOpen"_s, !names.settledStores.contains(u"INDEX_STAGING_STORE"_s)},
-        {u"fileSystem.isOpen"_s, !names.settledStores.contains(u"analytics-file-system"_s)},
+        {u"eventsWo.isOpen"_s, !names.preservedStores.contains(u"EVENT_STORE_WO"_s)},
+        {u"indexStaging.isOpen"_s, !names.preservedStores.contains(u"INDEX_STAGING_STORE"_s)},
+        {u"fileSystem.isOpen"_s, !names.preservedStores.contains(u"analytics-file-system"_s)},
     });
-    QList<Texts> &modes = facts.lists[u"eventProcessor.modesBeforeHa"_s];
+    QList<TextMap> &modes = facts.lists[u"eventProcessor.modesBeforeHa"_s];
     for (const QString &mode : names.modesBeforeHa)
         modes.append({{u"item.name"_s, mode}});
 }
 
-/// `where`: the key of the plan that names it.
-Texts fileToCopy(const QString &path, const QString &where)
+/// Returns a list item for a file to copy. `planKey` is the plan key of the setting that names it.
+TextMap fileToCopy(const QString &path, const QString &planKey)
 {
     return {{u"item.path"_s, path},
             {u"item.fileName"_s, QFileInfo(path).fileName()},
-            {u"item.where"_s, where}};
+            {u"item.where"_s, planKey}};
 }
 
-/// The server makes bundles of plain libraries itself (facts: subversion, client libraries).
+/// Adds the lists of JDBC drivers and SVN client libraries to copy. Plain jars are listed
+/// separately, because the server converts them to OSGi bundles itself (facts: subversion, client
+/// libraries).
 void addJars(Facts &facts, const ClusterPlan &plan)
 {
-    QList<Texts> &drivers = facts.lists[u"database.driverJars"_s];
+    QList<TextMap> &drivers = facts.lists[u"database.driverJars"_s];
     for (const DatabaseConnection &connection : plan.connections) {
-        const Texts jar = fileToCopy(connection.driverJar, connectionKey("driverJar"_L1));
+        const TextMap jar = fileToCopy(connection.driverJar, connectionKey("driverJar"_L1));
         if (!connection.driverJar.isEmpty() && !drivers.contains(jar))
             drivers.append(jar);
     }
@@ -109,7 +119,8 @@ void addSyncFacts(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
     const bool isInVault =
         plan.cluster.secureVault && (!names.isVaultEncrypted || names.hasSvnAlias);
     facts.texts[u"sync.enabled"_s] = valueToText(plan.deploymentSync.kind == SyncKind::Svn);
-    facts.texts[u"svn.password"_s] = isInVault ? kInVault : secrets.value(kSvnPasswordName);
+    facts.texts[u"svn.password"_s] =
+        isInVault ? kVaultPasswordPlaceholder : secrets.value(kSvnPasswordName);
     facts.texts[u"vault.svnPassword"_s] = secrets.value(kSvnPasswordName);
     facts.flags[u"svn.hasPassword"_s] = secrets.contains(kSvnPasswordName);
     facts.flags[u"svn.isInVault"_s] = isInVault;
@@ -117,88 +128,92 @@ void addSyncFacts(Facts &facts, const ClusterPlan &plan, const Secrets &secrets,
 
 } // namespace
 
-bool Facts::hold(const QString &when) const
+bool Facts::satisfies(const QString &condition) const
 {
-    const QStringList words = when.split(u' ', Qt::SkipEmptyParts);
-    return std::ranges::all_of(words, [this](const QString &word) {
-        return word.startsWith(u'!') ? !flags.value(word.mid(1)) : flags.value(word);
+    const QStringList terms = condition.split(u' ', Qt::SkipEmptyParts);
+    return std::ranges::all_of(terms, [this](const QString &term) {
+        return term.startsWith(u'!') ? !flags.value(term.mid(1)) : flags.value(term);
     });
 }
 
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {
     const ProductTraits &traits = profile.traits;
-    // Only they read spark-defaults.conf (facts: spark, settings).
+    // Only analyzers read spark-defaults.conf (facts: spark, settings).
     const bool runsSpark = node.roles.testFlag(Role::Analyzer);
-    // Spark's executors of most versions read the analytics datasources without the vault; it hands
-    // them that of the statistics with the password, but not in AM 2.0.0 (facts: vault, spark).
+    // In most versions, Spark's executors read the analytics datasources without Secure Vault.
+    // Except in API Manager Analytics 2.0.0, they do receive the decrypted statistics password
+    // (facts: vault, spark).
     const bool hasVault = plan.cluster.secureVault;
-    const bool coversStores = hasVault && (traits.executorsReadVault || !runsSpark);
-    return {
-        .flags = {
-            {u"product.hasFileSystem"_s, traits.analyticsFileSystem},
-            {u"product.hasWriteOptimizedStore"_s, traits.writeOptimizedStore},
-            {u"product.hasSingleMode"_s, !traits.singleMode.isEmpty()},
-            {u"product.hasHaPersistence"_s, traits.haPersistence},
-            {u"product.haPortsFollowOffset"_s, traits.haPortsFollowOffset},
-            {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
-            {u"node.runsSpark"_s, runsSpark},
-            {u"node.isHaWorker"_s, isHaWorker(plan, node)},
-            // It has no -dashboardNode (facts: launcher, role options).
-            {u"node.needsLauncherFlags"_s,
-             node.roles == Roles(Role::Dashboard) && !traits.dashboardOption},
-            {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
-            {u"eventStore.isDatabase"_s, plan.eventStore.kind == EventStoreKind::Database},
-            {u"cluster.isStandalone"_s, isStandalone(plan)},
-            {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
-            {u"cluster.isWka"_s, plan.cluster.membership == Membership::Wka},
-            {u"sync.isSvn"_s, plan.deploymentSync.kind == SyncKind::Svn},
-            {u"vault.isOn"_s, hasVault},
-            {u"vault.coversStores"_s, coversStores},
-            {u"vault.coversStatistics"_s, coversStores || (hasVault && traits.statisticsInVault)},
-        }};
+    const bool vaultCoversStores = hasVault && (traits.executorsReadVault || !runsSpark);
+    return {.flags = {
+                {u"product.hasFileSystem"_s, traits.analyticsFileSystem},
+                {u"product.hasWriteOptimizedStore"_s, traits.writeOptimizedStore},
+                {u"product.hasSingleMode"_s, !traits.singleMode.isEmpty()},
+                {u"product.hasHaPersistence"_s, traits.haPersistence},
+                {u"product.haPortsFollowOffset"_s, traits.haPortsFollowOffset},
+                {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
+                {u"node.runsSpark"_s, runsSpark},
+                {u"node.isHaWorker"_s, isHaWorker(plan, node)},
+                // Some versions lack the launcher option -dashboardNode (facts: launcher, role
+                // options).
+                {u"node.needsLauncherFlags"_s,
+                 node.roles == Roles(Role::Dashboard) && !traits.dashboardOption},
+                {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
+                {u"eventStore.isDatabase"_s, plan.eventStore.kind == EventStoreKind::Database},
+                {u"cluster.isStandalone"_s, isStandalone(plan)},
+                {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
+                {u"cluster.isWka"_s, plan.cluster.membership == Membership::Wka},
+                {u"sync.isSvn"_s, plan.deploymentSync.kind == SyncKind::Svn},
+                {u"vault.isOn"_s, hasVault},
+                {u"vault.coversStores"_s, vaultCoversStores},
+                {u"vault.coversStatistics"_s,
+                 vaultCoversStores || (hasVault && traits.statisticsInVault)},
+            }};
 }
 
-FactsOfNodes::FactsOfNodes(const ProductProfile &profile, const ClusterPlan &plan,
-                           const Secrets &secrets, const HomeNames &names)
+NodeFactsBuilder::NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan,
+                                   const Secrets &secrets, const HomeNames &names)
     : m_profile(profile),
       m_plan(plan),
       m_secrets(secrets),
       m_names(names)
 {
-    addSettings(m_shared, "eventStore"_L1, plan.eventStore);
-    addSettings(m_shared, "deploymentSync"_L1, plan.deploymentSync);
-    addSettings(m_shared, "cluster"_L1, plan.cluster);
-    addSettings(m_shared, "spark"_L1, plan.spark);
-    addSettings(m_shared, "eventProcessor"_L1, plan.eventProcessor);
-    addHomeFacts(m_shared, names, taskServerCount(plan));
-    addJars(m_shared, plan);
-    addSyncFacts(m_shared, plan, secrets, names);
-    const QString folder = profile.analyticsFolder(); // cipher-tool.properties names files below it
-    m_shared.texts[u"vault.configuration"_s] =
+    addSettings(m_sharedFacts, "eventStore"_L1, plan.eventStore);
+    addSettings(m_sharedFacts, "deploymentSync"_L1, plan.deploymentSync);
+    addSettings(m_sharedFacts, "cluster"_L1, plan.cluster);
+    addSettings(m_sharedFacts, "spark"_L1, plan.spark);
+    addSettings(m_sharedFacts, "eventProcessor"_L1, plan.eventProcessor);
+    addHomeFacts(m_sharedFacts, names, taskServerCount(plan));
+    addJars(m_sharedFacts, plan);
+    addSyncFacts(m_sharedFacts, plan, secrets, names);
+    // Paths in cipher-tool.properties are relative to the folder of the analytics server.
+    const QString folder = profile.analyticsFolder();
+    m_sharedFacts.texts[u"vault.configuration"_s] =
         profile.configuration.mid(folder.isEmpty() ? 0 : folder.size() + 1);
-    m_shared.texts[u"product.singleMode"_s] = profile.traits.singleMode;
-    m_shared.texts[u"spark.effectiveMaster"_s] =
+    m_sharedFacts.texts[u"product.singleMode"_s] = profile.traits.singleMode;
+    m_sharedFacts.texts[u"spark.effectiveMaster"_s] =
         plan.spark.master.isEmpty() ? names.sparkMaster : plan.spark.master;
     for (const NodePlan &node : plan.nodes)
         m_members.append({{u"item.ip"_s, node.ip}, {u"item.port"_s, QString::number(node.port)}});
 }
 
-Facts FactsOfNodes::of(const NodePlan &node) const
+Facts NodeFactsBuilder::forNode(const NodePlan &node) const
 {
-    Facts facts = m_shared;
+    Facts facts = m_sharedFacts;
     facts.flags.insert(flagFactsFor(m_profile, m_plan, node).flags);
     addSettings(facts, "node"_L1, node);
     addDatabaseFacts(facts, m_plan, node, m_secrets, m_names);
     facts.texts[u"node.httpsPort"_s] = QString::number(9443 + node.portOffset);
-    facts.texts[u"sync.autoCommit"_s] =
-        valueToText(facts.hold(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
-    facts.flags[u"cluster.listsMembers"_s] = listsMembers(m_plan, node, m_names.members);
-    QList<Texts> &flags = facts.lists[u"launcher.flags"_s];
+    facts.texts[u"sync.autoCommit"_s] = valueToText(
+        facts.satisfies(u"sync.isSvn"_s) && m_plan.deploymentSync.autoCommitNode == node.id);
+    facts.flags[u"cluster.listsMembers"_s] = isMemberListComplete(m_plan, node, m_names.members);
+    QList<TextMap> &flags = facts.lists[u"launcher.flags"_s];
     for (const QString &flag : startFlags(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
-    // A pair names both; others leave themselves out.
-    QList<Texts> &members = facts.lists[u"cluster.members"_s];
+    // In the minimum HA pattern, a node's member list includes the node itself. Otherwise it does
+    // not.
+    QList<TextMap> &members = facts.lists[u"cluster.members"_s];
     for (qsizetype i = 0; i < m_members.size(); ++i) {
         if (isWellKnown(m_plan, m_plan.nodes[i]) &&
             (m_plan.pattern == Pattern::MinimumHa || m_plan.nodes[i].id != node.id))
@@ -209,7 +224,7 @@ Facts FactsOfNodes::of(const NodePlan &node) const
 
 Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {
-    return FactsOfNodes(profile, plan, {}, stockNames(profile)).of(node);
+    return NodeFactsBuilder(profile, plan, {}, stockNames(profile)).forNode(node);
 }
 
 const Facts &everyFact()
@@ -224,7 +239,7 @@ const Facts &everyFact()
         names.modesBeforeHa = QStringList{u"Single"_s};
         NodePlan node;
         node.roles = Role::Dashboard | Role::Indexer;
-        return FactsOfNodes({}, plan, {}, names).of(node);
+        return NodeFactsBuilder({}, plan, {}, names).forNode(node);
     }();
     return facts;
 }

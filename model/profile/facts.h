@@ -1,71 +1,86 @@
 #pragma once
 
+/// \file
+/// Computes the "facts" of a node: the named values that a profile uses in its ${name} placeholders
+/// and `when` conditions. change/ expands a profile's edits with them, and import/ compares them
+/// with existing files. They are unrelated to the documented product facts in productfacts.h.
 #include "plan/secrets.h"
 #include "profile/homenames.h"
 
 namespace das {
 
-/// What stands in place of a password that an alias of Secure Vault leads to, as ciphertool.sh
-/// writes it (facts: vault, aliases).
-inline const QString kInVault = u"password"_s;
+/// The text that replaces a password in a configuration file when the password is stored in Secure
+/// Vault. ciphertool.sh writes the same text (facts: vault, aliases).
+inline const QString kVaultPasswordPlaceholder = u"password"_s;
 
-using Texts = QMap<QString, QString>;
+using TextMap = QMap<QString, QString>;
 
-/// The named values that a profile may use, for one node.
+/// The named values that a profile can use for one node.
 struct Facts {
-    Texts texts = {};
+    /// The values of the ${name} placeholders, keyed by name.
+    TextMap texts = {};
+    /// The boolean values that `when` conditions test, keyed by name.
     QMap<QString, bool> flags = {};
-    QMap<QString, QList<Texts>> lists = {}; ///< the names in an item begin with "item."
+    /// The lists that `for-each` iterates over. The placeholder names of an item start with
+    /// "item.".
+    QMap<QString, QList<TextMap>> lists = {};
 
-    /// Whether all flags of a `when` hold; true for an empty one. Unknown flags count as not set.
-    bool hold(const QString &when) const;
+    /// Returns true if every term of `condition` is true. The terms are space-separated flag names,
+    /// negated by a leading "!". An unknown flag is false, and an empty condition is true.
+    bool satisfies(const QString &condition) const;
 };
 
-/// The facts of one node after the other, in homes that call things by the names given. It refers
-/// to what it is made from; what the nodes share is made once.
-class FactsOfNodes {
+/// Builds the Facts of any number of nodes whose installation folders have the same HomeNames. The
+/// facts that all nodes share are computed only once. The constructor's arguments must outlive it.
+class NodeFactsBuilder {
 public:
-    FactsOfNodes(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
-                 const HomeNames &names);
+    NodeFactsBuilder(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets,
+                     const HomeNames &names);
 
-    Facts of(const NodePlan &node) const;
+    /// Returns all facts for `node`.
+    Facts forNode(const NodePlan &node) const;
 
 private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     const HomeNames &m_names;
-    Facts m_shared;
-    QList<Texts> m_members; ///< an item for each node
+    Facts m_sharedFacts;
+    QList<TextMap> m_members; ///< The address and cluster port of each node, in plan order.
 };
 
-/// Those of a node that starts from a stock pack, without passwords.
+/// Returns the facts of a node that starts from the original files. They contain no passwords.
 Facts factsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
-/// Only the flags that follow from these three, which cost little however many nodes there are.
+/// Returns only the flags that depend on the product, the plan's modes and the node's roles. This
+/// is much cheaper than factsFor() for a plan with many nodes.
 Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node);
 
-/// An example with all names, and an item in each list, for checking profiles.
+/// Returns example facts that contain every name, with at least one item in each list. The profile
+/// reader uses them to reject unknown names.
 const Facts &everyFact();
 
-/// The names in the ${name} placeholders of `text`.
+/// Returns the names of all ${name} placeholders in `text`.
 QStringList placeholdersIn(const QString &text);
 
-/// `text` with the facts in place of their names.
-QString filledIn(const QString &text, const Facts &facts);
+/// Returns `text` with each ${name} placeholder replaced by its value. Unknown names become empty.
+QString fillPlaceholders(const QString &text, const Facts &facts);
 
-/// The edits of `file` that apply under `facts`, placeholders filled in. In XML fragments the
-/// values are escaped for XML; elsewhere they stay plain, since the editor of the file's kind
-/// escapes them.
-QList<EditOp> expand(const FileTemplate &file, const Facts &facts);
+/// Returns the edits of `file` whose conditions `facts` satisfy, with their placeholders replaced.
+///
+/// Values inside XML fragments are escaped here. All other values remain plain text, because the
+/// editor for the file's format escapes them.
+QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts);
 
-/// Adds what profiles may say of each datasource, by purpose ("users.url", "users.isPlanned"), and
-/// of the registries that are mounted. The other flags are there already.
+/// Adds the facts about each datasource, prefixed with its purpose ("users.url",
+/// "users.isPlanned"), and about the registry mounts. `facts` must already contain the "vault.*"
+/// flags.
 void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                       const Secrets &secrets, const HomeNames &names);
 
-/// In a plan with Secure Vault, the files whose passwords stay plain text on analyzers: Spark's
-/// executors read them without the vault (facts: vault, spark).
+/// Returns the names of the datasource files whose passwords remain plain text on analyzers
+/// although the plan uses Secure Vault. Spark's executors cannot decrypt them (facts: vault,
+/// spark).
 QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

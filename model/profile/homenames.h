@@ -6,52 +6,86 @@
 
 namespace das {
 
-/// A datasource of a home.
-struct SourceName {
-    QString name;          ///< what analytics-config.xml calls it by
-    QString jndiName;      ///< what registry.xml, user-mgt.xml and metrics.xml call it by
-    QString url = {};      ///< as it stands there; empty in a stock pack
-    QString file = {};     ///< its name; in HomeNames::sources only where no edit reaches it
-    QString user = {};     ///< who opens it there
-    QString alias = {};    ///< of its password in Secure Vault
-    QString variable = {}; ///< "${name}", where that stands for its password
+/// The names and credentials of a datasource as configured in an installation folder.
+struct DatasourceInfo {
+    /// The datasource name, by which analytics-config.xml refers to the datasource.
+    QString name;
+    /// The JNDI name, by which registry.xml, user-mgt.xml and metrics.xml refer to the datasource.
+    QString jndiName;
+    /// The currently configured JDBC URL. Empty in the result of stockNames().
+    QString url = {};
+    /// The name of the file that defines the datasource. In HomeNames::sources, it is set only if
+    /// that file is not the one that the profile edits.
+    QString file = {};
+    /// The currently configured database user.
+    QString user = {};
+    /// The Secure Vault alias of the password. Empty if the password is not in the vault.
+    QString alias = {};
+    /// The "${name}" placeholder that supplies the password. Empty for a literal password.
+    QString variable = {};
 };
 
-/// A remote instance of registry.xml.
-struct InstanceName {
+/// Identifies a <remoteInstance> element of registry.xml, which connects to a shared registry.
+struct RegistryInstanceInfo {
     QString id;
-    QString configuration;  ///< the name of its dbConfig
-    bool hasCacheId = true; ///< its cacheId is user@URL, or it is made anew
+    /// The name of the <dbConfig> element that the instance refers to.
+    QString configuration;
+    /// True if the cacheId has the usual form "user@URL". Only such a cacheId is kept up to date.
+    bool hasCacheId = true;
 };
 
-/// What a home calls things that plans do not speak of, and what is settled in it already. Edits
-/// go by these names, so that homes which were configured in another way stay as they are.
+/// The names and existing settings of an installation folder that the plan does not specify. Edits
+/// use these names, so that a manually configured installation keeps its own naming.
 struct HomeNames {
-    QMap<QString, SourceName> sources; ///< by purpose: "local", "users", ...
-    QList<SourceName> ownSources;      ///< of the administrator, for no purpose of a plan
-    QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s; ///< of the events
+    /// The datasources, keyed by purpose, such as "local" or "users".
+    QMap<QString, DatasourceInfo> sources;
+    /// The remaining datasources, which belong to no database of the plan.
+    QList<DatasourceInfo> otherSources;
+    /// The name of the HBase datasource of the event store.
+    QString hbaseSource = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
     QString hdfsSource = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
-    InstanceName registry;       ///< behind /_system/governance
-    InstanceName configRegistry; ///< behind /_system/config, where that is another database
-    QString configMountInstance; ///< what mounts /_system/config from the same database
-    QSet<QString> settledStores; ///< record stores beside EVENT_STORE that lie where all see them
-    QString address;             ///< that it announces
-    QHash<QString, qint64> members; ///< well-known ones, "host:port", with their lines
-    QStringList modesBeforeHa;      ///< of the event processor, enabled and in front of HA
-    bool findsMembers = false;      ///< clustering is on, or it has a way of its own
-    bool isVaultEncrypted = false;  ///< ciphertool.sh has run
+    /// The registry instance that is mounted at /_system/governance.
+    RegistryInstanceInfo registry;
+    /// The registry instance that is mounted at /_system/config if that has a separate database.
+    RegistryInstanceInfo configRegistry;
+    /// The ID of the instance that is mounted at /_system/config if both mounts share a database.
+    QString configMountInstance;
+    /// The names of the record stores that already have a shared datasource separate from that of
+    /// EVENT_STORE. Their configuration is left unchanged.
+    QSet<QString> preservedStores;
+    /// The address that the node announces to the cluster (localMemberHost in axis2.xml).
+    QString address;
+    /// The line number in axis2.xml of each well-known member, keyed by "host:port".
+    QHash<QString, qint64> members;
+    /// The enabled event processor modes that precede the HA mode in event-processor.xml.
+    QStringList modesBeforeHa;
+    /// True if clustering is enabled or a custom membership scheme is configured.
+    bool hasMemberDiscovery = false;
+    /// True if ciphertool.sh has already encrypted the passwords in Secure Vault.
+    bool isVaultEncrypted = false;
     bool hasSvnAlias = false;
-    int taskServerCount = -1; ///< -1: none stands there
-    // Of homes that are in a cluster already:
-    bool hasAddressOfStart = false; ///< a container writes localMemberHost when it starts
-    bool usesStorm = false;         ///< the event processor runs there
-    bool hasOffsetOption = false;   ///< -DportOffset=NUMBER in the launcher overrides carbon.xml
-    bool isInHa = false;            ///< whose presentation port nobody opens
-    bool isPresenter = false;       ///< in HA mode, but no worker (facts: event processing, modes)
-    QString sparkMaster;            ///< "local" serves as well as "carbon" there
+    /// The taskServerCount in tasks-config.xml, or -1 if it is not set.
+    int taskServerCount = -1;
+
+    // The remaining members describe installations that are already part of a cluster.
+
+    /// True if localMemberHost is a placeholder that a container replaces at startup.
+    bool setsAddressAtStartup = false;
+    /// True if the event processor runs in distributed mode on Apache Storm.
+    bool usesStorm = false;
+    /// True if the launcher passes -DportOffset, which overrides the port offset in carbon.xml.
+    bool hasOffsetOption = false;
+    /// True if the node already runs the event processor as a high-availability (HA) worker.
+    bool isInHa = false;
+    /// True if the event processor is in HA mode but is not a worker (facts: event processing,
+    /// modes).
+    bool isPresenter = false;
+    /// The value of carbon.spark.master to use if the plan names no external Spark cluster.
+    QString sparkMaster;
 };
 
-/// Those of a stock pack, and of what is added to one.
+/// Returns the names in the original files, and the default names of the datasources and registry
+/// instances that a profile adds to them.
 HomeNames stockNames(const ProductProfile &profile);
 
 } // namespace das

@@ -10,7 +10,8 @@ namespace das {
 
 namespace {
 
-constexpr int kStockPort = 4000; // Hazelcast's own in axis2.xml (facts: clustering, port)
+/// The default Hazelcast port in axis2.xml (facts: clustering, port).
+constexpr int kStockPort = 4000;
 constexpr int kMaxOffset = 1000;
 
 } // namespace
@@ -23,11 +24,11 @@ QList<EffectivePort> effectivePorts(const ProductProfile &profile, const Cluster
     ports.append({u"hazelcast"_s, node.port, u"cluster"_s,
                   Text::tr("Cluster membership (Hazelcast)"), false});
     for (const PortTemplate &port : profile.ports) {
-        if (!facts.hold(port.when))
+        if (!facts.satisfies(port.when))
             continue;
-        const bool follows = facts.hold(port.offsetWhen);
-        ports.append({port.id, port.number + (follows ? node.portOffset : 0), port.users,
-                      profileText(port.what), follows});
+        const bool followsOffset = facts.satisfies(port.offsetWhen);
+        ports.append({port.id, port.number + (followsOffset ? node.portOffset : 0), port.users,
+                      profileText(port.what), followsOffset});
     }
     return ports;
 }
@@ -42,57 +43,59 @@ QList<EffectivePort> FreePorts::portsOf(const NodePlan &node) const
 {
     if (m_profile == nullptr)
         return {{u"hazelcast"_s, node.port, {}, {}, false}};
-    const int kind = int(node.roles.toInt()) * 2 + (isHaWorker(m_plan, node) ? 1 : 0);
-    auto known = m_known.constFind(kind);
-    if (known == m_known.constEnd()) {
-        NodePlan plain = node;
-        plain.portOffset = 0;
-        known = m_known.insert(kind, effectivePorts(*m_profile, m_plan, plain));
+    const int cacheKey = int(node.roles.toInt()) * 2 + (isHaWorker(m_plan, node) ? 1 : 0);
+    auto cached = m_portCache.constFind(cacheKey);
+    if (cached == m_portCache.constEnd()) {
+        NodePlan nodeWithoutOffset = node;
+        nodeWithoutOffset.portOffset = 0;
+        cached =
+            m_portCache.insert(cacheKey, effectivePorts(*m_profile, m_plan, nodeWithoutOffset));
     }
-    QList<EffectivePort> ports = *known;
+    QList<EffectivePort> ports = *cached;
     for (EffectivePort &port : ports)
         port.number += port.followsOffset ? node.portOffset : 0;
     ports.first().number = node.port;
     return ports;
 }
 
-QSet<int> FreePorts::takenBeside(qsizetype index) const
+QSet<int> FreePorts::portsOfOtherNodesOnHost(qsizetype index) const
 {
-    QSet<int> taken;
-    const QString machine = m_plan.nodes[index].ip.trimmed();
+    QSet<int> usedPorts;
+    const QString host = m_plan.nodes[index].ip.trimmed();
     for (qsizetype i = 0; i < m_plan.nodes.size(); ++i) {
-        if (i == index || machine.isEmpty() || m_plan.nodes[i].ip.trimmed() != machine)
+        if (i == index || host.isEmpty() || m_plan.nodes[i].ip.trimmed() != host)
             continue;
         for (const EffectivePort &port : portsOf(m_plan.nodes[i]))
-            taken.insert(port.number);
+            usedPorts.insert(port.number);
     }
-    return taken;
+    return usedPorts;
 }
 
-std::optional<int> FreePorts::port(qsizetype index) const
+std::optional<int> FreePorts::findFreeClusterPort(qsizetype index) const
 {
     const NodePlan &node = m_plan.nodes[index];
-    QSet<int> taken = takenBeside(index);
+    QSet<int> usedPorts = portsOfOtherNodesOnHost(index);
     for (const EffectivePort &port : portsOf(node).sliced(1))
-        taken.insert(port.number);
+        usedPorts.insert(port.number);
     int number = isPort(node.port) ? node.port : kStockPort;
-    while (taken.contains(number))
+    while (usedPorts.contains(number))
         ++number;
     return isPort(number) ? std::optional(number) : std::nullopt;
 }
 
-std::optional<int> FreePorts::offset(qsizetype index) const
+std::optional<int> FreePorts::findFreeOffset(qsizetype index) const
 {
-    const QSet<int> taken = takenBeside(index);
+    const QSet<int> usedPorts = portsOfOtherNodesOnHost(index);
     NodePlan node = m_plan.nodes[index];
     for (node.portOffset = stockOffset(); node.portOffset <= kMaxOffset; ++node.portOffset) {
-        QSet<int> own;
+        QSet<int> nodePorts;
         const auto isFree = [&](const EffectivePort &port) {
-            const bool isTwice = own.contains(port.number);
-            own.insert(port.number);
-            // No offset moves the cluster port: what it meets is for port() to mend.
-            return !isTwice && isPort(port.number) &&
-                   (own.size() == 1 || !taken.contains(port.number));
+            const bool isDuplicate = nodePorts.contains(port.number);
+            nodePorts.insert(port.number);
+            // Ignore collisions of the cluster port, which comes first. No port offset can resolve
+            // them.
+            return !isDuplicate && isPort(port.number) &&
+                   (nodePorts.size() == 1 || !usedPorts.contains(port.number));
         };
         if (std::ranges::all_of(portsOf(node), isFree))
             return node.portOffset;
@@ -100,17 +103,17 @@ std::optional<int> FreePorts::offset(qsizetype index) const
     return std::nullopt;
 }
 
-void FreePorts::place(NodePlan &node)
+void FreePorts::assignPorts(NodePlan &node)
 {
     node.port = kStockPort;
     node.portOffset = stockOffset();
     m_plan.nodes.append(node);
     const qsizetype index = m_plan.nodes.size() - 1;
-    NodePlan &placed = m_plan.nodes[index];
-    // Ports that no offset moves collide at every offset: then the stock one is as good.
-    placed.portOffset = offset(index).value_or(node.portOffset);
-    placed.port = port(index).value_or(node.port);
-    node = placed;
+    NodePlan &addedNode = m_plan.nodes[index];
+    // Ports that ignore the port offset collide at every offset. In that case, keep the default.
+    addedNode.portOffset = findFreeOffset(index).value_or(node.portOffset);
+    addedNode.port = findFreeClusterPort(index).value_or(node.port);
+    node = addedNode;
 }
 
 int FreePorts::stockOffset() const
@@ -121,10 +124,11 @@ int FreePorts::stockOffset() const
 QList<QList<EffectivePort>> portsOfNodes(const ClusterPlan &plan, const ProductProfile *profile)
 {
     QList<QList<EffectivePort>> ports(plan.nodes.size());
-    const FreePorts all(plan, profile);
+    const FreePorts freePorts(plan, profile);
     if (profile != nullptr)
-        std::ranges::transform(plan.nodes, ports.begin(),
-                               [&all](const NodePlan &node) { return all.portsOf(node); });
+        std::ranges::transform(plan.nodes, ports.begin(), [&freePorts](const NodePlan &node) {
+            return freePorts.portsOf(node);
+        });
     return ports;
 }
 

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Computes the TCP ports that each node opens, and finds free ports and port offsets. Validation
+/// rules, node bundles, connection tests and the wizard's node table use the results.
 #include "profile/productprofile.h"
 
 #include <QHash>
@@ -14,49 +17,56 @@ inline bool isPort(int number)
     return number >= 1 && number <= 65535;
 }
 
-/// A port that a node of the plan will really open.
+/// A port that a node of the plan opens, with its final number.
 struct EffectivePort {
-    QString id;     ///< of the PortTemplate; "hazelcast" for the cluster port
-    int number = 0; ///< with the offset, where the product adds it
-    QString users;
-    QString what;
+    /// The ID of the PortTemplate, or "hazelcast" for the cluster port.
+    QString id;
+    /// The port number, including the node's port offset if `followsOffset` is true.
+    int number = 0;
+    /// Names who connects to the port, with the keywords of PortTemplate::users.
+    QString audience;
+    /// The translated purpose of the port, such as "Cluster membership (Hazelcast)".
+    QString description;
     bool followsOffset = true;
 
     bool operator==(const EffectivePort &) const = default;
 };
 
-/// Every port of the node, in the order of the profile, the Hazelcast port first.
+/// Returns all ports that the node opens: first the cluster port, then the others in profile order.
 QList<EffectivePort> effectivePorts(const ProductProfile &profile, const ClusterPlan &plan,
                                     const NodePlan &node);
 
-/// What the nodes of a plan open on their machines, and what is free there (facts: ports, port
-/// list). Without a profile only the cluster ports are known.
+/// Tracks the ports that the nodes of a plan open on each host, and finds free ones
+/// (facts: ports, port list). If the profile is null, only the cluster ports are considered.
 class FreePorts {
 public:
     FreePorts(ClusterPlan plan, const ProductProfile *profile);
 
-    /// effectivePorts(), worked out once for all nodes that are alike.
+    /// Returns effectivePorts() for `node`, using a cache shared by all nodes with the same roles.
     QList<EffectivePort> portsOf(const NodePlan &node) const;
-    /// The first cluster port for the node of that index, from its own on, that nothing on its
-    /// machine opens.
-    std::optional<int> port(qsizetype index) const;
-    /// The smallest offset with which its other ports keep out of each other's way and of all on
-    /// its machine.
-    std::optional<int> offset(qsizetype index) const;
-    /// Gives a new node the stock port and offset or the next free ones, and adds it to the plan:
-    /// the next one on that machine gets others.
-    void place(NodePlan &node);
+    /// Returns the first free cluster port on the host of the node at `index`, starting at its
+    /// configured port. Returns std::nullopt if no port up to 65535 is free.
+    std::optional<int> findFreeClusterPort(qsizetype index) const;
+    /// Returns the smallest port offset, starting at the product's default, at which the ports of
+    /// the node at `index` collide with no port on its host. Returns std::nullopt if none up to
+    /// 1000 fits.
+    std::optional<int> findFreeOffset(qsizetype index) const;
+    /// Assigns the default or next free cluster port and port offset to a new node. The node is
+    /// remembered, so that later nodes on the same host get different ports.
+    void assignPorts(NodePlan &node);
 
 private:
-    QSet<int> takenBeside(qsizetype index) const;
+    QSet<int> portsOfOtherNodesOnHost(qsizetype index) const;
     int stockOffset() const;
 
     ClusterPlan m_plan;
     const ProductProfile *m_profile;
-    mutable QHash<int, QList<EffectivePort>> m_known; ///< without offset
+    /// The ports at port offset 0, keyed by a number that encodes the roles and the HA worker
+    /// state.
+    mutable QHash<int, QList<EffectivePort>> m_portCache;
 };
 
-/// effectivePorts() of each node; empty lists without a profile.
+/// Returns effectivePorts() for each node, in plan order. The lists are empty if `profile` is null.
 QList<QList<EffectivePort>> portsOfNodes(const ClusterPlan &plan, const ProductProfile *profile);
 
 } // namespace das

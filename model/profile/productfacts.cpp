@@ -16,8 +16,9 @@ namespace das {
 
 namespace {
 
-/// A page is "# Topic", then "## Heading" and a text each.
-void appendPage(const QString &page, QList<ProductFact> &facts)
+/// Parses a Markdown page into facts. The page starts with "# Topic", and each "## Heading" section
+/// becomes one fact.
+void appendFactsOfPage(const QString &page, QList<ProductFact> &facts)
 {
     const QStringList parts = page.split(u"\n## "_s);
     const QString topic = parts.first().section(u'\n', 0, 0).mid(2).toLower();
@@ -27,7 +28,7 @@ void appendPage(const QString &page, QList<ProductFact> &facts)
     }
 }
 
-QList<ProductFact> readPages()
+QList<ProductFact> readFactPages()
 {
     initFactResources();
     const QDir folder(u":/das/facts"_s);
@@ -36,7 +37,7 @@ QList<ProductFact> readPages()
         QFile file(folder.filePath(name));
         if (!file.open(QIODevice::ReadOnly))
             qFatal("%s", qUtf8Printable(file.errorString()));
-        appendPage(QString::fromUtf8(file.readAll()), facts);
+        appendFactsOfPage(QString::fromUtf8(file.readAll()), facts);
     }
     return facts;
 }
@@ -45,7 +46,7 @@ QList<ProductFact> readPages()
 
 const QList<ProductFact> &productFacts()
 {
-    static const QList<ProductFact> facts = readPages();
+    static const QList<ProductFact> facts = readFactPages();
     return facts;
 }
 

@@ -5,17 +5,18 @@
 
 namespace das {
 
-/// What is known of the products, databases or clients: a heading of a page of resources/facts/.
+/// A documented fact about the WSO2 products, databases or clients. Each fact is one section of a
+/// page in resources/facts/.
 struct ProductFact {
-    QString name; ///< as comments and rules cite it, "clustering, members"
+    QString name; ///< The name that comments and rules cite, such as "clustering, members".
     QString title;
-    QString text; ///< Markdown; says at its end how it is known
+    QString text; ///< The section's text in Markdown. Its last paragraph gives the sources.
 };
 
-/// All of them, page by page.
+/// Returns all product facts, ordered by page and then by their position on the page.
 const QList<ProductFact> &productFacts();
 
-/// nullptr if there is none.
+/// Returns the product fact called `name`, or nullptr if there is none.
 const ProductFact *productFact(QStringView name);
 
 } // namespace das

@@ -11,10 +11,10 @@ QString profileText(const QString &text)
 
 QString ProductProfile::analyticsFolder() const
 {
-    for (const QLatin1StringView end : {"repository/conf"_L1, "conf"_L1}) {
-        if (configuration.endsWith(end)) {
-            const QString above = configuration.chopped(end.size());
-            return above.endsWith(u'/') ? above.chopped(1) : above;
+    for (const QLatin1StringView suffix : {"repository/conf"_L1, "conf"_L1}) {
+        if (configuration.endsWith(suffix)) {
+            const QString parentFolder = configuration.chopped(suffix.size());
+            return parentFolder.endsWith(u'/') ? parentFolder.chopped(1) : parentFolder;
         }
     }
     return {};

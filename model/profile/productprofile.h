@@ -1,5 +1,10 @@
 #pragma once
 
+/// \file
+/// A product profile describes one supported product version: its folders, its ports, and every
+/// edit that turns the original files into a cluster node. Profiles are read from
+/// resources/profiles/. change/ applies their edits, and pack/ and import/ use them to read
+/// existing settings.
 #include "document/planedit.h"
 #include "plan/clusterplan.h"
 
@@ -9,107 +14,159 @@
 
 namespace das {
 
-/// One edit of a profile; texts may hold ${fact} placeholders.
+/// One edit of a profile, or a setting that is only read. Its texts may contain ${name}
+/// placeholders.
 struct EditTemplate {
     EditOp op;
-    QString when; ///< "flag" or "!flag"; several, all of which must hold, are separated by blanks
+    QString when; /// The name of a list in Facts::lists. If set, the edit is repeated for each item
+                  /// of the list.
     QString forEach; ///< name of a list fact
     // Of its file:
     QString path;
     DocumentKind kind = DocumentKind::Xml;
     bool isOptional = false;
-    // For reading it back:
-    bool isTrimmed = false; ///< by the product
-    /// What every stock pack has there, if anything; * stands for any end (facts: files, original
-    /// settings).
+
+    // The remaining members control how the value is read from an existing installation.
+
+    /// True if the product ignores leading and trailing whitespace in the value.
+    bool isTrimmed = false;
+    /// The value in the original files, if it is known. A trailing "*" matches any suffix
+    /// (facts: files, original settings).
     std::optional<QString> stock;
-    QString
-        issue; ///< id of the error of a home that differs from the plan, or with `what` from others
-    QString what; ///< "the cluster domain": what a value is called that homes have in common
+    /// The ID of the issue that the import reports if a node's value differs from the plan or, when
+    /// `what` is set, from the other nodes.
+    QString issue;
+    /// The display name of a value that the nodes have in common, such as "the cluster domain".
+    QString what;
 };
 
+/// A configuration file and the edits that a profile makes to it.
 struct FileTemplate {
-    QString path; ///< below the home
+    /// The path of the file, relative to the installation folder.
+    QString path;
     DocumentKind kind = DocumentKind::Xml;
+    /// The condition under which the file is edited, in the syntax of EditTemplate::when.
     QString when;
-    bool optional = false; ///< a pack without this file is not an error
+    /// True if the file may be missing from a product pack without causing an error.
+    bool optional = false;
     QList<EditTemplate> edits = {};
 };
 
-/// Files from the administrator's machine that go into each home.
+/// Describes files, such as JDBC drivers, that are copied from this computer to each node.
 struct CopyTemplate {
     QString id;
-    QString forEach; ///< list fact with items {path, fileName, where}
-    QString to;      ///< folder below the home
+    /// The name of the list in Facts::lists that provides the files. Each item has the placeholders
+    /// "item.path", "item.fileName" and "item.where".
+    QString forEach;
+    /// The destination folder, relative to the installation folder.
+    QString to;
+    /// The untranslated reason for the copy, which is shown to the user.
     QString why;
 };
 
-/// A port that the server opens (facts: ports, port list).
+/// Describes a port that the server opens, before any port offset (facts: ports, port list).
 struct PortTemplate {
     QString id;
     int number = 0;
-    QString when;       ///< flag facts of the node, as in EditTemplate
-    QString offsetWhen; ///< flag facts under which carbon.xml's Offset is added; empty: always
-    QString users; ///< who connects: "cluster", "clients", "people", "local", or "none" (open, but
-                   ///< unused)
-    QString what;  ///< "Thrift events", ...
+    QString when; /// The condition under which the port offset is added to the number. Empty means
+                  /// always.
+    QString offsetWhen; /// Names who connects to the port: "cluster", "clients", "people", "local",
+                        /// or "none" for a
+    /// port that is open but unused.
+    QString
+        users; /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
+    QString what; /// The line number of the <port> element in the profile's XML file.
 };
 
-/// A `why` or `what` of a profile in the language of the application.
+/// Translates the text of a profile's `why` or `what` attribute into the application's language.
 QString profileText(const QString &text);
 
-/// What differs between versions and is not an edit.
+/// Properties that differ between product versions and cannot be expressed as file edits.
 struct ProductTraits {
-    bool analyticsFileSystem =
-        false; ///< index data in a file system of its own: DAS 3.0.0 (facts: event store, hdfs)
-    bool writeOptimizedStore = false; ///< EVENT_STORE_WO is there (facts: event store, stores)
-    bool dashboardOption = true;      ///< -dashboardNode works (facts: launcher, role options)
-    bool machineLearner = false;      ///< -DdisableMl counts (facts: launcher, flags)
-    bool taskServerCount = false;     ///< can hold the start (facts: clustering, task servers)
-    bool strictScript = false;        ///< for strict servers too (facts: databases, mysql scripts)
-    bool hazelcastXml = false;        ///< overrides axis2.xml (facts: clustering, hazelcast.xml)
-    /// Where a node's id may lie below the home, the present place first. It is written at the
-    /// first start, and tells whose a part of the index is (facts: event store, node id). Empty:
-    /// there is none.
+    /// True if index data is kept in a separate analytics file system, as in DAS 3.0.0
+    /// (facts: event store, hdfs).
+    bool analyticsFileSystem = false;
+    /// True if the product has the record store EVENT_STORE_WO (facts: event store, stores).
+    bool writeOptimizedStore = false;
+    /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
+    bool dashboardOption = true;
+    /// True if the product has the machine learner that -DdisableMl turns off (facts: launcher,
+    /// flags).
+    bool machineLearner = false;
+    /// True if a starting server waits for taskServerCount nodes (facts: clustering, task servers).
+    bool taskServerCount = false;
+    /// True if the product pack includes an SQL script for MySQL in strict mode
+    /// (facts: databases, mysql scripts).
+    bool strictScript = false;
+    /// True if a hazelcast.xml file overrides axis2.xml (facts: clustering, hazelcast.xml).
+    bool hazelcastXml = false;
+    /// The possible paths of the index node ID file, relative to the installation folder, with the
+    /// current location first. The server writes the file at its first start, and the ID determines
+    /// which index shards the node owns (facts: event store, node id). Empty if there is no such
+    /// file.
     QStringList nodeIdFiles;
-    bool haPortsFollowOffset = false; ///< Offset moves 11224 and 10005 (facts: ports, port offset)
-    int portOffset = 0;               ///< stock Offset
-    QString heapSize;                 ///< stock -Xmx (facts: launcher, heap size)
-    bool executorsReadVault = false;  ///< Spark's executors read passwords from Secure Vault
-                                      ///< (facts: vault, spark)
-    bool statisticsInVault = false;   ///< the same of the statistics' alone (facts: vault, spark)
-    bool cipherTool = true;     ///< ciphertool.sh has its settings (facts: vault, ciphertool.sh)
-    bool needsJava8 = false;    ///< else 7 serves too (facts: versions, java)
-    bool haPersistence = false; ///< state is on disk (facts: event processing, state)
-    QString sparkMaster;        ///< "local" or "carbon" (facts: spark, master setting)
-    /// Name of event-processor.xml's single mode; empty: none (facts: event processing, modes).
+    /// True if the port offset applies to the HA ports 11224 and 10005 (facts: ports, port offset).
+    bool haPortsFollowOffset = false;
+    /// The port offset in the original carbon.xml.
+    int portOffset = 0;
+    /// The value of -Xmx in the original launcher (facts: launcher, heap size).
+    QString heapSize;
+    /// True if Spark's executors can read passwords from Secure Vault (facts: vault, spark).
+    bool executorsReadVault = false;
+    /// True if the password of the statistics database can be in Secure Vault even though Spark's
+    /// executors cannot read the vault (facts: vault, spark).
+    bool statisticsInVault = false;
+    /// True if the product pack has the files that ciphertool.sh needs (facts: vault,
+    /// ciphertool.sh).
+    bool cipherTool = true;
+    /// True if the product requires Java 8. Otherwise it also runs on Java 7 (facts: versions,
+    /// java).
+    bool needsJava8 = false;
+    /// True if HA mode can save the event processor's state to disk (facts: event processing,
+    /// state).
+    bool haPersistence = false;
+    /// The value of carbon.spark.master for the embedded Spark cluster: "local" or "carbon"
+    /// (facts: spark, master setting).
+    QString sparkMaster;
+    /// The name of the single-node mode in event-processor.xml, or empty if the version has none
+    /// (facts: event processing, modes).
     QString singleMode;
-    QString userDataSource; ///< name of the shared user store's datasource, as the guides call it
-    QString registryDataSource; ///< name of the shared registry's datasource, as the guides call it
+    /// The name that WSO2's guides use for the datasource of the shared user store.
+    QString userDataSource;
+    /// The name that WSO2's guides use for the datasource of the shared registry.
+    QString registryDataSource;
 };
 
-/// A product version: how it is recognised, what it opens, and every edit it needs.
-/// One file of resources/profiles each.
+/// Describes a product version: how to recognize it, which ports it opens, and which edits it
+/// needs. Each profile is one XML file in resources/profiles/.
 struct ProductProfile {
     QString id;
     QString title;
-    QString versionLine;   ///< text of bin/version.txt
-    QStringList kernels;   ///< of its releases (facts: versions, components)
-    QString configuration; ///< folder of the configuration below the home: "repository/conf"
-    QString launcher;      ///< "bin/wso2server.sh"
-    QString driverFolder;  ///< where the JDBC driver goes
-    QString bundleFolder;  ///< where OSGi bundles go
+    /// The text of bin/version.txt, which identifies the product version.
+    QString versionLine;
+    /// The Carbon kernel versions of the releases that the profile covers (facts: versions,
+    /// components).
+    QStringList kernels;
+    /// The configuration folder, relative to the installation folder, such as "repository/conf".
+    QString configuration;
+    /// The start script, relative to the installation folder, such as "bin/wso2server.sh".
+    QString launcher;
+    /// The folder for JDBC drivers and other plain jars, relative to the installation folder.
+    QString driverFolder;
+    /// The folder for OSGi bundles, relative to the installation folder.
+    QString bundleFolder;
+    /// The deployment patterns that the product version supports.
     QList<Pattern> patterns;
     ProductTraits traits;
     QList<PortTemplate> ports;
     QList<FileTemplate> files;
     QList<CopyTemplate> copies;
-    /// All edits, each with the `when` of its file too, and the places that are only read: those
-    /// have no `why`.
+    /// Every setting that the profile edits or reads. The condition of each edit includes the
+    /// condition of its file. Settings that are only read have an empty `why`.
     QList<EditTemplate> places;
 
-    /// The folder below the home that holds the analytics server: "" or, in an EI pack,
-    /// "wso2/analytics" (facts: versions, folders).
+    /// Returns the folder of the analytics server, relative to the installation folder. It is
+    /// "wso2/analytics" for Enterprise Integrator and empty otherwise (facts: versions, folders).
     QString analyticsFolder() const;
 };
 

@@ -18,13 +18,13 @@ namespace das {
 
 namespace {
 
-const QString kFolder = u":/das/profiles/"_s;
+const QString kProfileFolder = u":/das/profiles/"_s;
 
-/// In order of id; the file of each is named by it.
+/// Returns the sorted IDs of the built-in profiles, which are their file names without ".xml".
 QStringList profileIds()
 {
     initProfileResources();
-    QStringList ids = QDir(kFolder).entryList({u"*.xml"_s}, QDir::Files, QDir::Name);
+    QStringList ids = QDir(kProfileFolder).entryList({u"*.xml"_s}, QDir::Files, QDir::Name);
     for (QString &id : ids)
         id.chop(4);
     return ids;
@@ -32,13 +32,13 @@ QStringList profileIds()
 
 Result<QByteArray> readPart(const QString &name)
 {
-    return readFile(kFolder + u"parts/"_s + name + u".xml"_s);
+    return readFile(kProfileFolder + u"parts/"_s + name + u".xml"_s);
 }
 
 Result<ProductProfile> loadProfile(const QString &id)
 {
     const QString name = id + u".xml"_s;
-    const Result<QByteArray> bytes = readFile(kFolder + name);
+    const Result<QByteArray> bytes = readFile(kProfileFolder + name);
     if (!bytes)
         return tl::unexpected(bytes.error());
     Result<ProductProfile> profile = readProfile(*bytes, name, readPart);
@@ -68,10 +68,10 @@ Result<QList<ProductProfile>> loadProfiles()
 const QList<ProductProfile> &builtInProfiles()
 {
     static const QList<ProductProfile> profiles = [] {
-        QList<ProductProfile> all;
+        QList<ProductProfile> allProfiles;
         for (const QString &id : profileIds())
-            all.append(*profileById(id));
-        return all;
+            allProfiles.append(*profileById(id));
+        return allProfiles;
     }();
     return profiles;
 }
@@ -79,7 +79,8 @@ const QList<ProductProfile> &builtInProfiles()
 const ProductProfile *profileById(QStringView id)
 {
     static std::mutex mutex;
-    static std::map<QString, ProductProfile> profiles; // what it holds stays where it is
+    // std::map never moves its elements, so the returned pointers remain valid.
+    static std::map<QString, ProductProfile> profiles;
     const QString key = id.toString();
     const std::scoped_lock lock(mutex);
     if (const auto found = profiles.find(key); found != profiles.end())

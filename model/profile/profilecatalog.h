@@ -1,19 +1,24 @@
 #pragma once
 
+/// \file
+/// Gives the rest of the program access to the product profiles that are compiled in as Qt
+/// resources.
 #include "profile/productprofile.h"
 #include "support/result.h"
 
 namespace das {
 
-/// Reads the built-in profiles, in order of id. Fails on a profile with a mistake in it.
+/// Reads all built-in profiles, sorted by ID. Fails if a profile is invalid, if its ID differs from
+/// its file name, or if two profiles have the same version line.
 Result<QList<ProductProfile>> loadProfiles();
 
-/// The built-in profiles. A mistake in one ends the program; tests and
-/// `das-setup products --check` load them all.
+/// Returns all built-in profiles, sorted by ID. Aborts the program if a profile is invalid; the
+/// tests and `das-setup products --check` verify that none is.
 const QList<ProductProfile> &builtInProfiles();
 
-/// The built-in profile with that id, or nullptr. It is read when it is first asked for: all of
-/// them take longer than most verbs.
+/// Returns the built-in profile with the ID `id`, or nullptr if there is none. This function is
+/// thread-safe. It loads each profile on first use, because loading all would slow down most
+/// commands.
 const ProductProfile *profileById(QStringView id);
 
 } // namespace das

@@ -6,7 +6,8 @@ namespace das {
 
 namespace {
 
-/// The launcher's option for a node of one role; empty where the version has none.
+/// Returns the launcher option for a node with a single role, such as "-receiverNode". Returns an
+/// empty string for several roles, or if the product version has no such option.
 QString roleOption(const ProductProfile &profile, Roles roles)
 {
     for (const Role role : allRoles()) {
@@ -19,7 +20,7 @@ QString roleOption(const ProductProfile &profile, Roles roles)
     return {};
 }
 
-bool isEverything(Roles roles)
+bool hasAllRoles(Roles roles)
 {
     return std::ranges::all_of(allRoles(), [roles](Role role) { return roles.testFlag(role); });
 }
@@ -28,7 +29,7 @@ bool isEverything(Roles roles)
 
 QStringList startFlags(const ProductProfile &profile, Roles roles)
 {
-    if (isEverything(roles) || !roleOption(profile, roles).isEmpty())
+    if (hasAllRoles(roles) || !roleOption(profile, roles).isEmpty())
         return {};
     QStringList flags;
     if (!roles.testFlag(Role::Receiver))
@@ -75,7 +76,7 @@ QString startLine(const ProductProfile &profile, const NodePlan &node, bool flag
     if (const QString address = sparkAddress(profile, node); !address.isEmpty())
         words = QStringList{u"env"_s, u"SPARK_LOCAL_IP="_s + shellQuoted(address)} + words;
     QStringList options = launcherOptions(profile, node, flagsInLauncher);
-    // Behind the option of a role, as the guides have it, and before flags.
+    // "start" goes after a role option, as in WSO2's guides, but before any -D flags.
     options.insert(roleOption(profile, node.roles).isEmpty() ? 0 : 1, u"start"_s);
     return (words + options).join(u' ');
 }
@@ -84,18 +85,18 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan)
 {
     const Role order[] = {Role::Receiver, Role::Analyzer, Role::Indexer, Role::Dashboard};
     QList<QList<NodePlan>> groups;
-    QStringList placed;
+    QStringList scheduledIds;
     for (const Role role : order) {
         QList<NodePlan> group;
         for (const NodePlan &node : plan.nodesWith(role)) {
-            if (!placed.contains(node.id))
+            if (!scheduledIds.contains(node.id))
                 group.append(node);
         }
         std::stable_partition(group.begin(), group.end(), [&plan](const NodePlan &node) {
             return node.id == plan.deploymentSync.autoCommitNode;
         });
         for (const NodePlan &node : group)
-            placed.append(node.id);
+            scheduledIds.append(node.id);
         if (!group.isEmpty())
             groups.append(group);
     }

@@ -1,33 +1,38 @@
 #pragma once
 
+/// \file
+/// Determines how the nodes are started: the command line of each node and the start order. The
+/// runbook, the node bundles and the playbooks are generated from these functions.
 #include "profile/productprofile.h"
 
 namespace das {
 
-/// The system properties that are true on a node with these roles (facts: launcher, flags), without
-/// those that a profile option of the launcher covers; empty where an option or a plain start does
-/// it.
+/// Returns the Java system properties to set to true for a node with `roles` (facts: launcher,
+/// flags). The list is empty if the node has all roles, or if the launcher has an option for its
+/// single role.
 QStringList startFlags(const ProductProfile &profile, Roles roles);
 
-/// Whether Spark binds to the address in SPARK_LOCAL_IP: from analytics 1.2.7 on, which brought the
-/// write-optimised store too.
+/// Returns true if Spark binds to the address in SPARK_LOCAL_IP. This applies from carbon-analytics
+/// 1.2.7 on, the version that also introduced the write-optimized store.
 bool readsSparkLocalIp(const ProductProfile &profile);
 
-/// The address that Spark binds to on this node, for SPARK_LOCAL_IP: else it takes that of the
-/// interface made last, docker0's for one. Empty where the version or the role does not read it.
+/// Returns the value of SPARK_LOCAL_IP for the node, or an empty string if the node does not use
+/// it. Without the variable, Spark binds to the most recently created interface, such as docker0.
 QString sparkAddress(const ProductProfile &profile, const NodePlan &node);
 
-/// What the launcher is told of the node's roles: its option for one role, or flags.
-/// `flagsInLauncher`: the launcher of the bundle already carries startFlags().
+/// Returns the launcher arguments that select the node's roles: an option such as -receiverNode, or
+/// -D flags. Set `flagsInLauncher` if the node's launcher script already contains startFlags().
 QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
                             bool flagsInLauncher);
 
-/// How the node is started, from the folder above the launcher's: "sh bin/wso2server.sh
-/// -receiverNode start", with sparkAddress() before it.
+/// Returns the shell command that starts the node from its installation folder, such as
+/// "sh bin/wso2server.sh -receiverNode start". The command sets SPARK_LOCAL_IP if the node needs
+/// it.
 QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher);
 
-/// The nodes in the order in which they are started: receivers, analyzers, indexers, dashboards;
-/// the committing node before the others of its role. Each inner list is started together.
+/// Returns the nodes in groups that start together: receivers, analyzers, indexers, then
+/// dashboards. Each node appears only in its earliest group, and the node that commits to
+/// Subversion leads its group.
 QList<QList<NodePlan>> startOrder(const ClusterPlan &plan);
 
 } // namespace das

@@ -43,7 +43,7 @@ NamedPort named(const EffectivePort &port)
         return port.id == word.id || port.id.startsWith(word.id + '.'_L1);
     });
     if (known == kWords.end())
-        return {kOthers, port.what, port.number};
+        return {kOthers, port.description, port.number};
     return {known->sentence, Text::tr(known->word), port.number};
 }
 
@@ -53,7 +53,7 @@ QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
 {
     QList<NamedPort> shown;
     for (const EffectivePort &port : ports)
-        if (port.users != "none"_L1)
+        if (port.audience != "none"_L1)
             shown.append(named(port));
     if (shown.isEmpty())
         shown.append({0, Text::tr("Cluster"), node.port});

@@ -73,7 +73,7 @@ QList<int> numbersOf(const QList<Collision> &collisions)
 
 Fix portFix(const RuleInput &input, qsizetype index)
 {
-    const std::optional<int> port = FreePorts(input.plan, input.profile).port(index);
+    const std::optional<int> port = FreePorts(input.plan, input.profile).findFreeClusterPort(index);
     if (!port)
         return byHand(Text::tr("Choose a free port"));
     return nodeFix(
@@ -83,7 +83,7 @@ Fix portFix(const RuleInput &input, qsizetype index)
 
 Fix offsetFix(const RuleInput &input, qsizetype index)
 {
-    const std::optional<int> offset = FreePorts(input.plan, input.profile).offset(index);
+    const std::optional<int> offset = FreePorts(input.plan, input.profile).findFreeOffset(index);
     if (!offset)
         return byHand(Text::tr("Move the nodes to different hosts"));
     return nodeFix(Text::tr("Use port offset %1 for %2")
@@ -131,7 +131,7 @@ void offsetRange(const RuleInput &input, Issues &issues)
         if (node.portOffset >= 0 && highest <= 65535)
             continue;
         const int stock = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
-        const int better = FreePorts(input.plan, input.profile).offset(i).value_or(stock);
+        const int better = FreePorts(input.plan, input.profile).findFreeOffset(i).value_or(stock);
         issues.add(
             nodeKey(i, "portOffset"_L1),
             Text::tr("Port offset %1 is not valid").arg(node.portOffset),
@@ -164,9 +164,9 @@ QString meetingText(const ClusterPlan &plan, qsizetype leftNode, qsizetype right
                     const QList<Collision> &collisions)
 {
     const Collision &first = collisions.first();
-    const QString what = first.left->what == first.right->what
-                             ? first.left->what
-                             : first.left->what + u", "_s + first.right->what;
+    const QString what = first.left->description == first.right->description
+                             ? first.left->description
+                             : first.left->description + u", "_s + first.right->description;
     const QString place =
         u"%1:%2 (%3)"_s.arg(plan.nodes[rightNode].ip, QString::number(first.number()), what);
     const QString left = nodeLabel(plan, leftNode);

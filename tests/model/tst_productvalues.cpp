@@ -55,7 +55,7 @@ QStringList minimumHaTables(const QString &product, EventStoreKind store)
 }
 
 /// A table with the product's folder of the configuration, and what else it leaves open.
-QList<ExpectedValue> filledIn(const QString &product, QList<ExpectedValue> table)
+QList<ExpectedValue> fillPlaceholders(const QString &product, QList<ExpectedValue> table)
 {
     const bool hasTasks =
         product.startsWith("wso2ei-"_L1) || product == u"wso2esb-analytics-5.0.0"_s;
@@ -256,7 +256,7 @@ void TestProductValues::values()
     for (const QString &name : tables) {
         const Result<QList<ExpectedValue>> read = readValueTable(name);
         QVERIFY_OK(read);
-        table += filledIn(productOf(pack), *read);
+        table += fillPlaceholders(productOf(pack), *read);
     }
     const auto source = packNamed(pack);
     QVERIFY_OK(source);

@@ -159,16 +159,16 @@ void TestNodeRanges::choosesPorts()
     NodePlan node;
     node.roles = Role::Indexer;
     node.ip = u"192.0.2.25"_s; // of indexer2
-    ports.place(node);
+    ports.assignPorts(node);
     QCOMPARE(node.port, 4001);
     QCOMPARE(node.portOffset, 1);
     NodePlan third = node;
-    ports.place(third);
+    ports.assignPorts(third);
     QCOMPARE(third.port, 4002);
     QCOMPARE(third.portOffset, 2);
     NodePlan alone;
     alone.ip = u"192.0.2.99"_s;
-    ports.place(alone);
+    ports.assignPorts(alone);
     QCOMPARE(alone.port, 4000);
     QCOMPARE(alone.portOffset, 0);
 

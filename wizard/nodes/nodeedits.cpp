@@ -104,7 +104,7 @@ int addNode(ClusterPlan &plan, const ProductProfile *profile, int row)
     const bool hasRow = row >= 0 && row < plan.nodes.size();
     const int templateRow = hasRow ? row : static_cast<int>(plan.nodes.size()) - 1;
     NodePlan node = suggestedNode(plan, templateRow < 0 ? nullptr : &plan.nodes[templateRow]);
-    FreePorts(plan, profile).place(node);
+    FreePorts(plan, profile).assignPorts(node);
     plan.nodes.insert(templateRow + 1, node);
     return templateRow + 1;
 }
@@ -124,7 +124,7 @@ QList<int> duplicateRows(ClusterPlan &plan, const ProductProfile *profile, const
         copy.home.clear();
         copy.snapshot.clear();
         deriveNames(plan, original, copy);
-        ports.place(copy);
+        ports.assignPorts(copy);
         addedRows.append(rows.last() + 1 + static_cast<int>(addedRows.size()));
         // Insert the copy now, so that the next copy does not reuse its names.
         plan.nodes.insert(addedRows.last(), copy);
@@ -175,7 +175,7 @@ QList<NodePlan> createNodesForRange(const ClusterPlan &plan, const ProductProfil
             node.id = firstUnusedNodeId(
                 extendedPlan, node.hostName.isEmpty() ? nextId : node.hostName.section(u'.', 0, 0));
         deriveNames(extendedPlan, templateNode, node);
-        ports.place(node);
+        ports.assignPorts(node);
         extendedPlan.nodes.append(node);
         templateNode = node; // The next node continues this node's numbering.
     }

@@ -251,7 +251,7 @@ void assignFreePorts(const ClusterPlan &plan, const ProductProfile *profile, con
     FreePorts ports(settledPlan, profile);
     for (PastedNode *pastedNode : nodesNeedingPorts) {
         NodePlan withFreePorts = pastedNode->node;
-        ports.place(withFreePorts);
+        ports.assignPorts(withFreePorts);
         const bool keepsPorts =
             !usedAddresses.contains(withFreePorts.ip) && pastedNode->index < plan.nodes.size();
         usedAddresses.insert(withFreePorts.ip);

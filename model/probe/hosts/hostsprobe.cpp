@@ -257,7 +257,7 @@ QString portsText(const QList<EffectivePort> &ports)
 {
     QStringList texts;
     for (const EffectivePort &port : ports)
-        texts.append(u"%1 (%2)"_s.arg(port.number).arg(port.what));
+        texts.append(u"%1 (%2)"_s.arg(port.number).arg(port.description));
     return texts.join(", "_L1);
 }
 
@@ -295,7 +295,7 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
                               .arg(node.id, QString::number(pid), portsText(taken)),
                           Text::tr("Stop it before its files are replaced"), facts);
     const bool isNeeded = std::ranges::any_of(
-        taken, [](const EffectivePort &port) { return port.users != "none"_L1; });
+        taken, [](const EffectivePort &port) { return port.audience != "none"_L1; });
     run.report(
         kPortsCheck, isNeeded ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")
