@@ -93,7 +93,7 @@ void readRing(const QStringList &names, const ClusterPlan &plan, const CommandCo
     QEventLoop loop;
     int open = 0;
     for (const QString &name : names) {
-        const QString key = ringKey(plan, name);
+        const QString key = keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
             continue;
         ++open;

@@ -1,4 +1,4 @@
-# A library of its own: nothing but the programs needs D-Bus.
+# The keyring is a separate library, so that the rest of the model does not depend on D-Bus.
 find_package(Qt6 6.4 REQUIRED COMPONENTS DBus)
 find_package(Qt6Keychain REQUIRED)
 

@@ -16,7 +16,8 @@ namespace {
 
 const QString kService = u"DAS Setup"_s;
 
-/// Without one, the libraries below would start a bus of their own.
+/// Returns whether a D-Bus session bus exists. Without a session bus, the libraries that QtKeychain
+/// uses would start a new bus.
 bool hasSessionBus()
 {
     const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
@@ -24,7 +25,7 @@ bool hasSessionBus()
            (!runtime.isEmpty() && QFileInfo::exists(runtime + u"/bus"_s));
 }
 
-KeyringReply::Kind kindOf(QKeychain::Error error)
+KeyringReply::Kind replyKindForError(QKeychain::Error error)
 {
     switch (error) {
     case QKeychain::NoError:
@@ -43,60 +44,65 @@ KeyringReply::Kind kindOf(QKeychain::Error error)
     return KeyringReply::NoKeyring;
 }
 
-/// Starts the job, which deletes itself once it is over; one that is never over stays, since the
-/// service may still answer to it. `password` is what a job that went well has found.
-template <typename Job, typename Password>
-void start(std::unique_ptr<Job> job, const QString &key, std::chrono::milliseconds patience,
-           QObject *life, const Keyring::Done &done, const Password &password)
+/// Starts `job` and calls `done` once, with the result or after `timeout`. `extractPassword` gets
+/// the password from a successful job.
+///
+/// A finished job deletes itself. A job that never finishes is not deleted, because the keyring
+/// service may still reply to it.
+template <typename Job, typename PasswordExtractor>
+void startJob(std::unique_ptr<Job> job, const QString &key, std::chrono::milliseconds timeout,
+              QObject *context, const Keyring::Callback &done,
+              const PasswordExtractor &extractPassword)
 {
     if (!hasSessionBus()) {
-        QTimer::singleShot(0, life, [done] { done({}); });
+        QTimer::singleShot(0, context, [done] { done({}); });
         return;
     }
-    const auto answer = [once = std::make_shared<Keyring::Done>(done)](const KeyringReply &said) {
-        if (const Keyring::Done waiting = std::exchange(*once, nullptr))
-            waiting(said);
+    const auto answer = [pendingCallback =
+                             std::make_shared<Keyring::Callback>(done)](const KeyringReply &reply) {
+        if (const Keyring::Callback callback = std::exchange(*pendingCallback, nullptr))
+            callback(reply);
     };
     job->setKey(key);
     job->setInsecureFallback(false);
-    QObject::connect(job.get(), &QKeychain::Job::finished, life,
-                     [job = job.get(), answer, password] {
-                         const KeyringReply::Kind kind = kindOf(job->error());
-                         answer({kind, kind == KeyringReply::Done ? password(*job) : QString()});
-                     });
-    QTimer::singleShot(patience, life, [answer] { answer({}); });
+    QObject::connect(
+        job.get(), &QKeychain::Job::finished, context, [job = job.get(), answer, extractPassword] {
+            const KeyringReply::Kind kind = replyKindForError(job->error());
+            answer({kind, kind == KeyringReply::Done ? extractPassword(*job) : QString()});
+        });
+    QTimer::singleShot(timeout, context, [answer] { answer({}); });
     job.release()->start();
 }
 
-QString nothing(const QKeychain::Job & /*job*/)
+QString noPassword(const QKeychain::Job & /*job*/)
 {
     return {};
 }
 
 } // namespace
 
-void DesktopKeyring::read(const QString &key, const Done &done)
+void DesktopKeyring::read(const QString &key, const Callback &done)
 {
-    // A read that KWallet refuses ends well, with nothing.
-    const Done found = [done](const KeyringReply &answer) {
+    // When KWallet refuses a read, the job reports success with an empty password.
+    const Callback onRead = [done](const KeyringReply &answer) {
         const bool isEmpty = answer.kind == KeyringReply::Done && answer.password.isEmpty();
         done(isEmpty ? KeyringReply{KeyringReply::Absent, {}} : answer);
     };
-    start(std::make_unique<QKeychain::ReadPasswordJob>(kService), key, m_patience, &m_life, found,
-          [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
+    startJob(std::make_unique<QKeychain::ReadPasswordJob>(kService), key, m_timeout, &m_context,
+             onRead, [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
 }
 
-void DesktopKeyring::write(const QString &key, const QString &password, const Done &done)
+void DesktopKeyring::write(const QString &key, const QString &password, const Callback &done)
 {
     auto job = std::make_unique<QKeychain::WritePasswordJob>(kService);
     job->setTextData(password);
-    start(std::move(job), key, m_patience, &m_life, done, nothing);
+    startJob(std::move(job), key, m_timeout, &m_context, done, noPassword);
 }
 
-void DesktopKeyring::remove(const QString &key, const Done &done)
+void DesktopKeyring::remove(const QString &key, const Callback &done)
 {
-    start(std::make_unique<QKeychain::DeletePasswordJob>(kService), key, m_patience, &m_life, done,
-          nothing);
+    startJob(std::make_unique<QKeychain::DeletePasswordJob>(kService), key, m_timeout, &m_context,
+             done, noPassword);
 }
 
 } // namespace das

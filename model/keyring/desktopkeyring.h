@@ -8,20 +8,24 @@
 
 namespace das {
 
-/// The keyring of the desktop: the Secret Service, or KWallet. Where there is none, every request
-/// is answered so; nothing is ever kept in plain text instead. Needs a QCoreApplication.
+/// Stores passwords in the desktop's keyring (Secret Service or KWallet) through QtKeychain.
+///
+/// Without a desktop keyring, every request ends with KeyringReply::NoKeyring. Passwords are never
+/// stored in plain text as a fallback. This class requires a QCoreApplication.
 class DesktopKeyring : public Keyring {
 public:
-    /// `patience`: a ring that is locked asks its owner, who may take so long.
-    explicit DesktopKeyring(std::chrono::milliseconds patience) : m_patience(patience) {}
+    /// Creates a keyring whose requests end with KeyringReply::NoKeyring after `timeout`. Allow
+    /// time for the user to unlock a locked keyring.
+    explicit DesktopKeyring(std::chrono::milliseconds timeout) : m_timeout(timeout) {}
 
-    void read(const QString &key, const Done &done) override;
-    void write(const QString &key, const QString &password, const Done &done) override;
-    void remove(const QString &key, const Done &done) override;
+    void read(const QString &key, const Callback &done) override;
+    void write(const QString &key, const QString &password, const Callback &done) override;
+    void remove(const QString &key, const Callback &done) override;
 
 private:
-    std::chrono::milliseconds m_patience;
-    QObject m_life; ///< ends what waits for answers
+    std::chrono::milliseconds m_timeout;
+    /// The context object of all connections and timers. Destroying it cancels pending callbacks.
+    QObject m_context;
 };
 
 } // namespace das

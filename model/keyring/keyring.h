@@ -1,36 +1,41 @@
 #pragma once
 
+/// \file
+/// The interface to a password store. The wizard (RememberedPasswords) and the command line use
+/// DesktopKeyring through this interface; tests substitute a fake keyring.
+
 #include <QString>
 
 #include <functional>
 
 namespace das {
 
-/// What a keyring says to a request.
+/// The result of a keyring request.
 struct KeyringReply {
     enum Kind : quint8 {
-        Done,      ///< found, kept or deleted
-        Absent,    ///< there is no such entry
-        Denied,    ///< there is a ring, but it does not let us
-        NoKeyring, ///< there is none, or it did not answer in time
+        Done,      ///< The password was found, stored or deleted.
+        Absent,    ///< The keyring has no entry for the key.
+        Denied,    ///< A keyring exists, but it denied access.
+        NoKeyring, ///< No keyring exists, or the keyring did not reply in time.
     };
     Kind kind = NoKeyring;
-    QString password; ///< of read(), where it is Done
+    QString password; ///< The password that a successful Keyring::read() found; otherwise empty.
 };
 
-/// Keeps passwords under the names of their accounts (ringkeys.h). Answers come from the event
-/// loop, each once, and none after the ring is gone.
+/// Stores passwords asynchronously under the keys that keyringKey() returns.
+///
+/// Each callback is called once from the event loop, and never after the keyring is destroyed.
 class Keyring {
 public:
-    using Done = std::function<void(const KeyringReply &)>;
+    using Callback = std::function<void(const KeyringReply &)>;
 
     Keyring() = default;
     virtual ~Keyring() = default;
     Q_DISABLE_COPY_MOVE(Keyring)
 
-    virtual void read(const QString &key, const Done &done) = 0;
-    virtual void write(const QString &key, const QString &password, const Done &done) = 0;
-    virtual void remove(const QString &key, const Done &done) = 0;
+    virtual void read(const QString &key, const Callback &done) = 0;
+    virtual void write(const QString &key, const QString &password, const Callback &done) = 0;
+    virtual void remove(const QString &key, const Callback &done) = 0;
 };
 
 } // namespace das

@@ -10,26 +10,27 @@ namespace das {
 
 namespace {
 
-/// Encoded, so that no user's name can be read as another host.
-QString encoded(const QString &user)
+/// Percent-encodes a user name, so that no part of the name can be mistaken for the host.
+QString percentEncoded(const QString &user)
 {
     return QString::fromLatin1(QUrl::toPercentEncoding(user));
 }
 
-QString accountKey(DatabaseConnection connection, const QString &url, const QString &user)
+QString databaseUserKey(DatabaseConnection connection, const QString &url, const QString &user)
 {
     if (const std::optional<DatabaseUrl> parts = readJdbcUrl(url)) {
         connection.host = parts->host;
         connection.port = parts->port.toInt();
     }
-    // Where databases are accounts, one password may do for all of them.
-    const bool isForAll = user.isEmpty() && connection.type->usesUserAsDatabase;
-    if (connection.host.isEmpty() || (user.isEmpty() && !isForAll))
+    // If each database is a user (schema), as in Oracle, all users may share one password.
+    const bool isForAllUsers = user.isEmpty() && connection.type->usesUserAsDatabase;
+    if (connection.host.isEmpty() || (user.isEmpty() && !isForAllUsers))
         return {};
     const QString host =
         connection.host.contains(u':') ? u"[%1]"_s.arg(connection.host) : connection.host;
-    return u"%1://%2@%3:%4"_s.arg(connection.type->name, isForAll ? u"*"_s : encoded(user),
-                                  host.toLower(), QString::number(connection.port));
+    return u"%1://%2@%3:%4"_s.arg(connection.type->name,
+                                  isForAllUsers ? u"*"_s : percentEncoded(user), host.toLower(),
+                                  QString::number(connection.port));
 }
 
 QString svnKey(const DeploymentSyncPlan &sync)
@@ -37,33 +38,34 @@ QString svnKey(const DeploymentSyncPlan &sync)
     const QUrl url(sync.url, QUrl::StrictMode);
     if (sync.kind != SyncKind::Svn || sync.user.isEmpty() || !url.isValid() || url.host().isEmpty())
         return {};
-    const QUrl plain =
+    const QUrl normalizedUrl =
         url.adjusted(QUrl::RemoveUserInfo | QUrl::NormalizePathSegments | QUrl::StripTrailingSlash);
-    return u"svn %1 %2"_s.arg(encoded(sync.user), plain.toString(QUrl::FullyEncoded));
+    return u"svn %1 %2"_s.arg(percentEncoded(sync.user),
+                              normalizedUrl.toString(QUrl::FullyEncoded));
 }
 
 } // namespace
 
-QString ringKey(const ClusterPlan &plan, const QString &name)
+QString keyringKey(const ClusterPlan &plan, const QString &name)
 {
     if (name == kSvnPasswordName)
         return svnKey(plan.deploymentSync);
     for (const DatabaseConnection &connection : plan.connections) {
         if (passwordName(plan, connection) == name)
-            return accountKey(connection, connection.url, connection.user);
+            return databaseUserKey(connection, connection.url, connection.user);
     }
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
         if (databasePasswordName(shared.key) != name)
             continue;
         const DatabaseConnection &connection = plan.connectionOf(database);
-        return accountKey(connection, database.url.isEmpty() ? connection.url : database.url,
-                          userOf(plan, database));
+        return databaseUserKey(connection, database.url.isEmpty() ? connection.url : database.url,
+                               userOf(plan, database));
     }
     return {};
 }
 
-QStringList ringPasswordNames(const ClusterPlan &plan)
+QStringList keyringPasswordNames(const ClusterPlan &plan)
 {
     QStringList names;
     for (const DatabaseConnection &connection : plan.connections)

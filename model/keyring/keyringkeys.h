@@ -4,12 +4,14 @@
 
 namespace das {
 
-/// The name under which a keyring keeps a password of the plan (plan/secrets.h). It holds server
-/// and account, so that no cluster gets the password of another: "KIND://das@db.example.com:3306",
-/// "svn das http://svn.example.com/das". Empty where the plan does not name both.
-QString ringKey(const ClusterPlan &plan, const QString &name);
+/// Returns the keyring key for the plan's password `name` (see plan/secrets.h).
+///
+/// The key contains the server and the user, so that a cluster never gets the password of another
+/// cluster: "KIND://das@db.example.com:3306" or "svn das http://svn.example.com/das". Returns an
+/// empty string if the plan lacks the server or the user.
+QString keyringKey(const ClusterPlan &plan, const QString &name);
 
-/// The names of all passwords that the plan may need.
-QStringList ringPasswordNames(const ClusterPlan &plan);
+/// Returns the names of all passwords that the plan may need from the keyring.
+QStringList keyringPasswordNames(const ClusterPlan &plan);
 
 } // namespace das

@@ -38,7 +38,7 @@ private slots:
         plan.connection().user = user;
         plan.connection().host = host;
         plan.connection().port = port;
-        QTEST(ringKey(plan, kDatabasePasswordName), "key");
+        QTEST(keyringKey(plan, kDatabasePasswordName), "key");
     }
 
     void further_accounts_have_their_own()
@@ -53,12 +53,12 @@ private slots:
         oracle.url = u"jdbc:oracle:thin:@ora:1522/pdb1"_s;
         plan.connections.append(oracle);
         plan.databases.metrics = {.connection = u"reports"_s, .name = u"DAS_METRICS"_s};
-        const auto keyOf = [&plan](const QString &name) { return ringKey(plan, name); };
+        const auto keyOf = [&plan](const QString &name) { return keyringKey(plan, name); };
         QCOMPARE(keyOf(u"databases.users.password"_s), u"mysql://people@db:3306"_s);
         QCOMPARE(keyOf(u"connections.reports.password"_s), u"oracle://*@ora:1522"_s);
         QCOMPARE(keyOf(u"databases.metrics.password"_s), u"oracle://DAS_METRICS@ora:1522"_s);
         QCOMPARE(keyOf(u"connections.gone.password"_s), QString());
-        QCOMPARE(ringPasswordNames(plan),
+        QCOMPARE(keyringPasswordNames(plan),
                  (QStringList{u"mysql.password"_s, u"connections.reports.password"_s,
                               u"databases.users.password"_s, u"databases.metrics.password"_s,
                               u"svn.password"_s}));
@@ -90,9 +90,9 @@ private slots:
         plan.deploymentSync.kind = SyncKind::Svn;
         plan.deploymentSync.user = user;
         plan.deploymentSync.url = url;
-        QTEST(ringKey(plan, kSvnPasswordName), "key");
+        QTEST(keyringKey(plan, kSvnPasswordName), "key");
         plan.deploymentSync.kind = SyncKind::None;
-        QCOMPARE(ringKey(plan, kSvnPasswordName), QString());
+        QCOMPARE(keyringKey(plan, kSvnPasswordName), QString());
     }
 };
 

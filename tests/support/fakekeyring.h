@@ -11,19 +11,19 @@ namespace das::test {
 /// A keyring in memory that answers from the event loop, as a real one does.
 class FakeKeyring : public Keyring {
 public:
-    void read(const QString &key, const Done &done) override
+    void read(const QString &key, const Callback &done) override
     {
         ++reads;
         const bool isThere = entries.contains(key);
         answer(done, {isThere ? KeyringReply::Done : KeyringReply::Absent, entries.value(key)});
     }
-    void write(const QString &key, const QString &password, const Done &done) override
+    void write(const QString &key, const QString &password, const Callback &done) override
     {
         if (refusal == KeyringReply::Done)
             entries.insert(key, password);
         answer(done, {KeyringReply::Done, {}});
     }
-    void remove(const QString &key, const Done &done) override
+    void remove(const QString &key, const Callback &done) override
     {
         if (refusal == KeyringReply::Done)
             entries.remove(key);
@@ -35,7 +35,7 @@ public:
     int reads = 0;
 
 private:
-    void answer(const Done &done, KeyringReply said)
+    void answer(const Callback &done, KeyringReply said)
     {
         if (refusal != KeyringReply::Done)
             said = {refusal, {}};

@@ -80,10 +80,10 @@ void RememberedPasswords::followAccounts()
 {
     if (m_ring == nullptr)
         return;
-    const QStringList names = ringPasswordNames(m_session.plan());
+    const QStringList names = keyringPasswordNames(m_session.plan());
     m_entries.removeIf([&names](auto entry) { return !names.contains(entry.key()); });
     for (const QString &name : names) {
-        const QString key = ringKey(m_session.plan(), name);
+        const QString key = keyringKey(m_session.plan(), name);
         const Entry before = m_entries.value(name);
         if (key == before.key)
             continue;
@@ -117,7 +117,8 @@ void RememberedPasswords::takeFound(const QString &name, const QString &password
         m_session.setSecret(name, password);
 }
 
-Keyring::Done RememberedPasswords::forAccount(const QString &name, const Keyring::Done &take)
+Keyring::Callback RememberedPasswords::forAccount(const QString &name,
+                                                  const Keyring::Callback &take)
 {
     return [self = QPointer(this), name, key = m_entries.value(name).key,
             take](const KeyringReply &answer) {
@@ -130,7 +131,8 @@ Keyring::Done RememberedPasswords::forAccount(const QString &name, const Keyring
     };
 }
 
-Keyring::Done RememberedPasswords::whenDone(const QString &name, const std::optional<QString> &kept)
+Keyring::Callback RememberedPasswords::whenDone(const QString &name,
+                                                const std::optional<QString> &kept)
 {
     return forAccount(name, [this, name, kept](const KeyringReply &answer) {
         Entry &entry = m_entries[name];

@@ -55,8 +55,8 @@ private:
     void lookUp();
     void takeFound(const QString &name, const QString &password);
     /// Takes an answer only while the plan still names the account that it is for.
-    Keyring::Done forAccount(const QString &name, const Keyring::Done &take);
-    Keyring::Done whenDone(const QString &name, const std::optional<QString> &kept);
+    Keyring::Callback forAccount(const QString &name, const Keyring::Callback &take);
+    Keyring::Callback whenDone(const QString &name, const std::optional<QString> &kept);
     std::optional<QString> typed(const QString &name) const;
 
     PlanSession &m_session;
