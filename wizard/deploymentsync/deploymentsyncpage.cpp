@@ -19,12 +19,13 @@ namespace das {
 
 namespace {
 
-constexpr int kJarRows = 3; ///< more scroll
-const QString kKind = u"deploymentSync/kind"_s;
-const QString kCommitter = u"deploymentSync/autoCommitNode"_s;
+constexpr int kMaxVisibleJarRows = 3; ///< A longer list of SVN client libraries scrolls.
+const QString kSyncKindKey = u"deploymentSync/kind"_s;
+const QString kCommitterKey = u"deploymentSync/autoCommitNode"_s;
 
-/// The nodes that may commit; receivers, the usual choice, come first.
-QStringList committers(const ClusterPlan &plan)
+/// Returns the IDs of the nodes that can commit. Receivers come first, as they are the usual
+/// choice.
+QStringList committerCandidates(const ClusterPlan &plan)
 {
     QStringList receivers;
     QStringList others;
@@ -46,11 +47,11 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     addRepositoryRows();
     addJarRow();
     addCommitterRow();
-    m_connection =
+    m_connectionTestPanel =
         addConnectionPanel({.probes = {u"svn"_s}, .untouched = tr("Nothing was committed.")});
-    m_svnParts.append(m_connection);
-    m_form->addWidget(newIssueStrip({kKind}, u"syncFindings"_s));
-    m_form->addWidget(new QWidget, 1); // takes the room that the cards would share
+    m_svnWidgets.append(m_connectionTestPanel);
+    m_form->addWidget(newIssueStrip({kSyncKindKey}, u"syncFindings"_s));
+    m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
     headerButtons()->insertWidget(0, new JarButton(*this, session), 0, Qt::AlignBottom);
 }
 
@@ -61,13 +62,15 @@ StepStatus DeploymentSyncPage::status() const
         return {.summary = tr("None")};
     const QString summary =
         sync.autoCommitNode.isEmpty() ? tr("SVN") : tr("SVN, %1 commits").arg(sync.autoCommitNode);
-    return withFailedTests({.summary = summary}, m_connection->counts());
+    return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool DeploymentSyncPage::focusField(const QString &where)
 {
-    if (where == kKind) {
-        (m_svn->isChosen() ? m_svn : m_none)->button()->setFocus(Qt::OtherFocusReason);
+    if (where == kSyncKindKey) {
+        (m_svnCard->isChosen() ? m_svnCard : m_noSyncCard)
+            ->button()
+            ->setFocus(Qt::OtherFocusReason);
         return true;
     }
     return m_form->focusField(where);
@@ -83,33 +86,33 @@ QString DeploymentSyncPage::helpText() const
 void DeploymentSyncPage::load(const ClusterPlan &plan)
 {
     const bool isSvn = plan.deploymentSync.kind == SyncKind::Svn;
-    (isSvn ? m_svn : m_none)->setChosen(true);
-    for (QWidget *part : std::as_const(m_svnParts))
-        part->setVisible(isSvn);
+    (isSvn ? m_svnCard : m_noSyncCard)->setChosen(true);
+    for (QWidget *widget : std::as_const(m_svnWidgets))
+        widget->setVisible(isSvn);
     m_form->load(plan);
 }
 
 void DeploymentSyncPage::addCards()
 {
-    m_svn = new ChoiceCard(tr("&Subversion"),
-                           tr("One node commits, all others update every minute."), u"svnRadio"_s);
-    m_none = new ChoiceCard(tr("N&one"),
-                            tr("Fine to begin with: you deploy each artifact on every node."),
-                            u"noSyncRadio"_s);
-    connect(m_svn, &ChoiceCard::chosen, this, [this] { choose(SyncKind::Svn); });
-    connect(m_none, &ChoiceCard::chosen, this, [this] { choose(SyncKind::None); });
-    m_form->addLayout(ChoiceCard::createRow({m_svn, m_none}));
+    m_svnCard = new ChoiceCard(
+        tr("&Subversion"), tr("One node commits, all others update every minute."), u"svnRadio"_s);
+    m_noSyncCard = new ChoiceCard(tr("N&one"),
+                                  tr("Fine to begin with: you deploy each artifact on every node."),
+                                  u"noSyncRadio"_s);
+    connect(m_svnCard, &ChoiceCard::chosen, this, [this] { setSyncKind(SyncKind::Svn); });
+    connect(m_noSyncCard, &ChoiceCard::chosen, this, [this] { setSyncKind(SyncKind::None); });
+    m_form->addLayout(ChoiceCard::createRow({m_svnCard, m_noSyncCard}));
 }
 
 void DeploymentSyncPage::addRepositoryRows()
 {
     FormRow *row = m_form->addRow();
     row->addLineEdit({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kFullWidth});
-    m_svnParts.append(row);
+    m_svnWidgets.append(row);
 
     row = m_form->addRow();
     row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendTenantIdCheck"_s);
-    m_svnParts.append(row);
+    m_svnWidgets.append(row);
 
     row = m_form->addRow();
     row->addLineEdit({u"deploymentSync/user"_s, u"svnUserEdit"_s, kUserWidth});
@@ -117,14 +120,14 @@ void DeploymentSyncPage::addRepositoryRows()
                   new PasswordField(session(), kSvnPasswordName, u"svnPasswordEdit"_s),
                   u"svn/password"_s, kUserWidth);
     addRememberCheck(*row, session(), kSvnPasswordName, u"svnRememberCheck"_s);
-    m_svnParts.append(row);
+    m_svnWidgets.append(row);
 }
 
 void DeploymentSyncPage::addJarRow()
 {
     FormRow *row = m_form->addRow();
     m_jars = new PathList(
-        u"clientJar"_s, kJarRows,
+        u"clientJar"_s, kMaxVisibleJarRows,
         {.accessibleName = tr("SVN client libraries"),
          .addButtonText = tr("&Choose..."),
          .addButtonAccessibleName = tr("Choose an SVN client library to add"),
@@ -134,32 +137,36 @@ void DeploymentSyncPage::addJarRow()
         [this](const ClusterPlan &plan) { m_jars->setPaths(plan.deploymentSync.clientJars); });
     row->setExplanation(tr("Without them, nothing is synchronized."));
     connect(m_jars, &PathList::addRequested, this, &DeploymentSyncPage::addClientJar);
-    connect(m_jars, &PathList::removed, this, [this](const QStringList &left) {
+    connect(m_jars, &PathList::removed, this, [this](const QStringList &remainingJars) {
         session().update(tr("removal of an SVN client library"),
-                         [&left](ClusterPlan &plan) { plan.deploymentSync.clientJars = left; });
+                         [&remainingJars](ClusterPlan &plan) {
+                             plan.deploymentSync.clientJars = remainingJars;
+                         });
     });
-    m_svnParts.append(row);
+    m_svnWidgets.append(row);
 }
 
 void DeploymentSyncPage::addCommitterRow()
 {
     FormRow *row = m_form->addRow();
     row->addComboBox(
-        {.fieldKey = kCommitter,
+        {.fieldKey = kCommitterKey,
          .objectName = u"committerBox"_s,
          .width = kUserWidth,
-         .choices = committers,
+         .choices = committerCandidates,
          .read =
              [](const ClusterPlan &plan) {
-                 return int(committers(plan).indexOf(plan.deploymentSync.autoCommitNode));
+                 return int(committerCandidates(plan).indexOf(plan.deploymentSync.autoCommitNode));
              },
-         .write = [](ClusterPlan &plan,
-                     int index) { plan.deploymentSync.autoCommitNode = committers(plan)[index]; }});
+         .write =
+             [](ClusterPlan &plan, int index) {
+                 plan.deploymentSync.autoCommitNode = committerCandidates(plan)[index];
+             }});
     row->setExplanation(tr("Deploy artifacts on this node. It is usually a receiver."));
-    m_svnParts.append(row);
+    m_svnWidgets.append(row);
 }
 
-void DeploymentSyncPage::choose(SyncKind kind)
+void DeploymentSyncPage::setSyncKind(SyncKind kind)
 {
     session().update(tr("change of the deployment synchronizer"), [kind](ClusterPlan &plan) {
         plan.deploymentSync.kind = kind;

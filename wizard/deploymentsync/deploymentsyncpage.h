@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// The wizard's page for the deployment synchronizer, which copies deployed artifacts between
+/// nodes. The page table in wizard/window/pagetable.cpp creates the page.
+
 #include "page/planpage.h"
 
 namespace das {
@@ -10,7 +14,8 @@ class Form;
 class FormRow;
 class PathList;
 
-/// How what is deployed on one node reaches the others: through Subversion, or not at all.
+/// Lets the user choose whether deployed artifacts reach the other nodes through Subversion, and
+/// edits the repository settings.
 class DeploymentSyncPage : public PlanPage {
     Q_OBJECT
 
@@ -29,15 +34,15 @@ private:
     void addRepositoryRows();
     void addJarRow();
     void addCommitterRow();
-    void choose(SyncKind kind);
+    void setSyncKind(SyncKind kind);
     void addClientJar();
 
     Form *m_form;
-    ChoiceCard *m_svn = nullptr;
-    ChoiceCard *m_none = nullptr;
-    QList<QWidget *> m_svnParts; ///< what only Subversion needs
+    ChoiceCard *m_svnCard = nullptr;
+    ChoiceCard *m_noSyncCard = nullptr;
+    QList<QWidget *> m_svnWidgets; ///< The widgets that are visible only if Subversion is chosen.
     PathList *m_jars = nullptr;
-    ConnectionPanel *m_connection = nullptr;
+    ConnectionPanel *m_connectionTestPanel = nullptr;
 };
 
 } // namespace das
