@@ -19,7 +19,7 @@ namespace das {
 
 namespace {
 
-/// The database of the events, where they are in one.
+/// Returns the description of the shared database that stores the events if HBase is not used.
 const SharedDatabase &eventDatabase()
 {
     return *std::ranges::find_if(sharedDatabases(), &SharedDatabase::holdsEvents);
@@ -32,7 +32,7 @@ constexpr qreal kDataFolderWidth = 21;
 EventStorePage::EventStorePage(PlanSession &session)
     : PlanPage(session, u"event-store"_s, tr("Where the cluster stores events.")),
       m_form(addForm()),
-      m_hosts(new HostsPanel(session)),
+      m_hostsPanel(new HostsPanel(session)),
       m_issues(newIssueStrip({u"hosts"_s}, u"hostsFindings"_s))
 {
     addCards();
@@ -41,12 +41,12 @@ EventStorePage::EventStorePage(PlanSession &session)
     addHBaseRows();
     addDatabaseRow();
     m_form->addGap();
-    m_form->addWidget(m_hosts);
+    m_form->addWidget(m_hostsPanel);
     m_form->addWidget(m_issues);
-    m_connection = addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
-                                       .isByTarget = true,
-                                       .untouched = tr("Nothing was changed.")});
-    m_form->addWidget(new QWidget, 1); // takes the room that the cards would share
+    m_connectionTestPanel = addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
+                                                .isByTarget = true,
+                                                .untouched = tr("Nothing was changed.")});
+    m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
 }
 
 StepStatus EventStorePage::status() const
@@ -55,13 +55,13 @@ StepStatus EventStorePage::status() const
         return {.summary = plan().connection().type->title};
     const auto count = static_cast<int>(plan().eventStore.zookeeperQuorum.size());
     const QString summary = tr("HBase, %n ZooKeepers", nullptr, count);
-    return withFailedTests({.summary = summary}, m_connection->counts());
+    return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool EventStorePage::focusField(const QString &where)
 {
     if (where.startsWith("hosts/"_L1))
-        return m_hosts->focusHost(where.section(u'/', 1));
+        return m_hostsPanel->focusHost(where.section(u'/', 1));
     return m_form->focusField(where);
 }
 
@@ -76,16 +76,16 @@ void EventStorePage::load(const ClusterPlan &plan)
 {
     const bool isHBase = plan.eventStore.kind == EventStoreKind::HBase;
     const bool hasHdfs = usesHdfs(session().profile());
-    (isHBase ? m_hbase : m_database)->setChosen(true);
-    m_hbase->button()->setText(hasHdfs ? tr("&HBase, with index files in HDFS") : tr("&HBase"));
-    m_database->button()->setText(u'&' + plan.connection().type->title);
+    (isHBase ? m_hbaseCard : m_databaseCard)->setChosen(true);
+    m_hbaseCard->button()->setText(hasHdfs ? tr("&HBase, with index files in HDFS") : tr("&HBase"));
+    m_databaseCard->button()->setText(u'&' + plan.connection().type->title);
     m_quorumRow->setVisible(isHBase);
     m_masterRow->setVisible(isHBase);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
-    m_connection->setVisible(isHBase); // databases are tested on their own page
-    m_hosts->setVisible(isHBase || !plan.hosts.isEmpty());
-    // What has no field at the moment is told below the table.
+    m_connectionTestPanel->setVisible(isHBase); // Databases are tested on the Databases page.
+    m_hostsPanel->setVisible(isHBase || !plan.hosts.isEmpty());
+    // Issues whose fields are currently hidden are shown below the table of hosts.
     QStringList keys{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         keys.append(u"eventStore"_s);
@@ -97,23 +97,25 @@ void EventStorePage::load(const ClusterPlan &plan)
 
 void EventStorePage::keyPressEvent(QKeyEvent *event)
 {
-    // Where no field takes it, a paste is meant for the table.
+    // A paste that no input field handles goes to the table of hosts.
     if (event->matches(QKeySequence::Paste))
-        m_hosts->paste();
+        m_hostsPanel->paste();
     else
         PlanPage::keyPressEvent(event);
 }
 
 void EventStorePage::addCards()
 {
-    m_hbase =
+    m_hbaseCard =
         new ChoiceCard(tr("&HBase"), tr("For large event volumes. Needs a running Hadoop cluster."),
                        u"hbaseRadio"_s);
-    m_database =
+    m_databaseCard =
         new ChoiceCard({}, tr("Uses the server from the Databases page."), u"databaseRadio"_s);
-    connect(m_hbase, &ChoiceCard::chosen, this, [this] { choose(EventStoreKind::HBase); });
-    connect(m_database, &ChoiceCard::chosen, this, [this] { choose(EventStoreKind::Database); });
-    m_form->addLayout(ChoiceCard::createRow({m_hbase, m_database}));
+    connect(m_hbaseCard, &ChoiceCard::chosen, this,
+            [this] { setEventStoreKind(EventStoreKind::HBase); });
+    connect(m_databaseCard, &ChoiceCard::chosen, this,
+            [this] { setEventStoreKind(EventStoreKind::Database); });
+    m_form->addLayout(ChoiceCard::createRow({m_hbaseCard, m_databaseCard}));
 }
 
 void EventStorePage::addQuorumRow()
@@ -121,10 +123,10 @@ void EventStorePage::addQuorumRow()
     m_quorumRow = m_form->addRow();
     auto *quorum = new QLineEdit;
     quorum->setObjectName(u"zookeeperQuorumEdit"_s);
-    quorum->installEventFilter(m_hosts);
+    quorum->installEventFilter(m_hostsPanel);
     setHelp(*quorum, tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
                         "hosts with commas."));
-    // What is typed stays as it is while it means the same hosts.
+    // The typed text is not reformatted as long as it lists the same hosts as the plan.
     m_quorumRow->addField(tr("&ZooKeeper quorum"), quorum, u"eventStore/zookeeperQuorum"_s,
                           kFullWidth, [quorum](const ClusterPlan &plan) {
                               const QSignalBlocker blocker(quorum);
@@ -167,7 +169,7 @@ void EventStorePage::addDatabaseRow()
         tr("All nodes share it. The servers create its tables at the first start."));
 }
 
-void EventStorePage::choose(EventStoreKind kind)
+void EventStorePage::setEventStoreKind(EventStoreKind kind)
 {
     session().update(tr("change of the event store"), [kind](ClusterPlan &plan) {
         plan.eventStore.kind = kind;

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// The wizard's Event store page. The page table in wizard/window/pagetable.cpp creates it.
+
 #include "page/planpage.h"
 
 namespace das {
@@ -11,7 +14,7 @@ class Form;
 class FormRow;
 class HostsPanel;
 
-/// Where the events go: HBase with the hosts of its Hadoop cluster, or a database.
+/// Lets the user store events in HBase or in a database, and edits the Hadoop hosts for HBase.
 class EventStorePage : public PlanPage {
     Q_OBJECT
 
@@ -31,18 +34,18 @@ private:
     void addQuorumRow();
     void addHBaseRows();
     void addDatabaseRow();
-    void choose(EventStoreKind kind);
+    void setEventStoreKind(EventStoreKind kind);
 
     Form *m_form;
-    ChoiceCard *m_hbase = nullptr;
-    ChoiceCard *m_database = nullptr;
+    ChoiceCard *m_hbaseCard = nullptr;
+    ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_quorumRow = nullptr;
     FormRow *m_masterRow = nullptr;
     FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
-    HostsPanel *m_hosts;
+    HostsPanel *m_hostsPanel;
     IssueStrip *m_issues;
-    ConnectionPanel *m_connection = nullptr;
+    ConnectionPanel *m_connectionTestPanel = nullptr;
 };
 
 } // namespace das

@@ -13,15 +13,15 @@ namespace das {
 
 namespace {
 
-void add(QList<HadoopHost> &hosts, const QString &name, const QString &use)
+void addHostService(QList<HadoopHost> &hosts, const QString &name, const QString &serviceName)
 {
     if (name.isEmpty())
         return;
-    const auto known = std::ranges::find(hosts, name, &HadoopHost::name);
-    if (known == hosts.end())
-        hosts.append({name, {use}});
-    else if (!known->uses.contains(use))
-        known->uses.append(use);
+    const auto existing = std::ranges::find(hosts, name, &HadoopHost::name);
+    if (existing == hosts.end())
+        hosts.append({name, {serviceName}});
+    else if (!existing->serviceNames.contains(serviceName))
+        existing->serviceNames.append(serviceName);
 }
 
 } // namespace
@@ -38,10 +38,10 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs)
     if (store.kind != EventStoreKind::HBase)
         return hosts;
     for (const QString &name : store.zookeeperQuorum)
-        add(hosts, name.trimmed(), Text::tr("ZooKeeper"));
-    add(hosts, hostOf(store.hbaseMaster.trimmed()), Text::tr("HBase master"));
+        addHostService(hosts, name.trimmed(), Text::tr("ZooKeeper"));
+    addHostService(hosts, hostOf(store.hbaseMaster.trimmed()), Text::tr("HBase master"));
     if (withHdfs)
-        add(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
+        addHostService(hosts, QUrl(store.hdfs.trimmed()).host(), Text::tr("NameNode"));
     return hosts;
 }
 
@@ -65,7 +65,7 @@ QList<HostEntry> hostsFromText(const QString &text)
         const bool isAddressFirst = isIpv4(words.value(0));
         QString address;
         QStringList names;
-        const auto take = [&] {
+        const auto flushNames = [&] {
             for (const QString &name : std::as_const(names)) {
                 if (!address.isEmpty() && !isLoopback(address))
                     hosts.append({name, address});
@@ -78,12 +78,12 @@ QList<HostEntry> hostsFromText(const QString &text)
                 continue;
             }
             if (isAddressFirst)
-                take();
+                flushNames();
             address = word;
             if (!isAddressFirst)
-                take();
+                flushNames();
         }
-        take(); // the names behind the last address
+        flushNames(); // Add the names that follow the last address.
     }
     return hosts;
 }

@@ -9,31 +9,33 @@ namespace das {
 
 struct ProductProfile;
 
-/// A host that the event store names, or a line of the hosts file.
+/// A Hadoop host from the event store settings or from the plan's table of host names.
 struct HadoopHost {
     QString name;
-    QStringList uses; ///< "ZooKeeper", "HBase master", "NameNode"
+    QStringList serviceNames; ///< The host's services: "ZooKeeper", "HBase master" or "NameNode".
     QString address = {};
 
     bool operator==(const HadoopHost &) const = default;
 };
 
-/// Whether the product keeps its index files in HDFS; not if there is none.
+/// Returns whether the product keeps its index files in HDFS. Returns false if `profile` is null.
 bool usesHdfs(const ProductProfile *profile);
 
-/// The hosts of the quorum, of the HBase master and, `withHdfs`, of HDFS, each once; none where the
-/// events are in a database.
+/// Returns the ZooKeeper hosts, the HBase master and, if `withHdfs` is true, the NameNode, without
+/// duplicates. Returns an empty list if the events are stored in a database.
 QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool withHdfs);
 
-/// The names among them that the table of host names lacks. Addresses need none.
+/// Returns the names from hadoopHosts() that the plan's table of host names lacks. IP addresses and
+/// invalid names are skipped.
 QStringList missingHostNames(const ClusterPlan &plan, bool withHdfs);
 
-/// The lines of a hosts file, or of a spreadsheet with names and addresses in either order;
-/// comments, lines without both and names of this computer itself are left out. A line may hold
-/// several names, and several addresses, as guides print them.
+/// Parses the lines of a hosts file, or spreadsheet rows with names and addresses in either order.
+///
+/// A line may contain several names and several IPv4 addresses. Comments, loopback addresses and
+/// lines that lack a name or an address are skipped.
 QList<HostEntry> hostsFromText(const QString &text);
 
-/// "a, b c" as a list.
+/// Splits `text` into names at white space, commas and semicolons.
 QStringList namesFromText(const QString &text);
 
 } // namespace das

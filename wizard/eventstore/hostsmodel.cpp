@@ -16,7 +16,8 @@ HostsModel::HostsModel(PlanSession &session, QObject *parent)
             .text = &HadoopHost::address,
             .help = tr("The host's IP address, as seen from the nodes."),
             .isEditable = true},
-           {tr("Services"), [](const HadoopHost &host) { return host.uses.join(u", "_s); }}},
+           {tr("Services"),
+            [](const HadoopHost &host) { return host.serviceNames.join(u", "_s); }}},
           parent),
       m_session(session)
 {
@@ -53,41 +54,42 @@ void HostsModel::merge(const QList<HostEntry> &hosts)
 {
     m_session.update(tr("pasted hosts"), [&hosts](ClusterPlan &plan) {
         for (const HostEntry &host : hosts) {
-            const auto known = std::ranges::find(plan.hosts, host.name, &HostEntry::name);
-            if (known == plan.hosts.end())
+            const auto existing = std::ranges::find(plan.hosts, host.name, &HostEntry::name);
+            if (existing == plan.hosts.end())
                 plan.hosts.append(host);
             else
-                known->address = host.address;
+                existing->address = host.address;
         }
     });
 }
 
 void HostsModel::removeHosts(const QList<int> &rowNumbers)
 {
-    const bool isOne = rowNumbers.size() == 1;
-    m_session.update(isOne ? tr("removal of a host") : tr("removal of hosts"),
+    const bool isSingleHost = rowNumbers.size() == 1;
+    m_session.update(isSingleHost ? tr("removal of a host") : tr("removal of hosts"),
                      [&rowNumbers](ClusterPlan &plan) {
-                         QList<HostEntry> kept;
+                         QList<HostEntry> remainingHosts;
                          for (int i = 0; i < plan.hosts.size(); ++i) {
                              if (!rowNumbers.contains(i))
-                                 kept.append(plan.hosts[i]);
+                                 remainingHosts.append(plan.hosts[i]);
                          }
-                         plan.hosts = kept;
+                         plan.hosts = remainingHosts;
                      });
 }
 
 void HostsModel::reload()
 {
-    const QList<HadoopHost> used = hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
+    const QList<HadoopHost> hadoopServers =
+        hadoopHosts(m_session.plan(), usesHdfs(m_session.profile()));
     QList<HadoopHost> rows;
     for (const HostEntry &entry : m_session.plan().hosts) {
-        QStringList uses;
-        for (const HadoopHost &host : used) {
+        QStringList serviceNames;
+        for (const HadoopHost &host : hadoopServers) {
             if (host.name == entry.name || host.name == entry.address)
-                uses += host.uses;
+                serviceNames += host.serviceNames;
         }
-        uses.removeDuplicates();
-        rows.append({entry.name, uses, entry.address});
+        serviceNames.removeDuplicates();
+        rows.append({entry.name, serviceNames, entry.address});
     }
     setRows(rows);
 }

@@ -7,7 +7,7 @@ namespace das {
 
 class PlanSession;
 
-/// The host names of the plan with their addresses; both can be edited.
+/// An editable table model of the plan's host names and their IP addresses.
 class HostsModel : public RowsModel<HadoopHost> {
     Q_OBJECT
 
@@ -18,10 +18,10 @@ public:
 
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
-    /// The names of the quorum, the HBase master and HDFS that have no row.
+    /// Returns the names of the ZooKeeper, HBase master and NameNode hosts that have no row.
     QStringList missingNames() const;
     void addHosts(const QStringList &names);
-    /// Adds hosts; one that is there already gets the new address.
+    /// Adds `hosts` to the plan. A host that is already listed gets the new address.
     void merge(const QList<HostEntry> &hosts);
     void removeHosts(const QList<int> &rowNumbers);
 

@@ -22,11 +22,11 @@ namespace das {
 
 namespace {
 
-/// The table stands in a form: it shows so many rows and scrolls beyond.
-constexpr int kFewestRows = 3;
+/// The minimum and maximum number of visible table rows. A table with more rows scrolls.
+constexpr int kMinHostRows = 3;
 constexpr int kMaxHostRows = 6;
-/// What the empty state needs.
-constexpr int kEmptyRows = 4;
+/// The table height, in rows, that fits the "No host names" placeholder.
+constexpr int kPlaceholderRows = 4;
 
 } // namespace
 
@@ -41,15 +41,15 @@ HostsPanel::HostsPanel(PlanSession &session)
     m_table->setModel(m_model);
     layout->addWidget(m_table);
     layout->addWidget(makeButtons());
-    m_empty = new EmptyState(
+    m_emptyState = new EmptyState(
         u"server"_s, tr("No host names"),
         tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
         m_table->viewport());
     connect(m_table, &PlanTable::removeRequested, this, &HostsPanel::removeSelected);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &HostsPanel::showRows);
-    connect(&session, &PlanSession::planChanged, this, &HostsPanel::showRows);
-    showRows();
+            &HostsPanel::updateControls);
+    connect(&session, &PlanSession::planChanged, this, &HostsPanel::updateControls);
+    updateControls();
 }
 
 bool HostsPanel::focusHost(const QString &name)
@@ -81,16 +81,16 @@ QWidget *HostsPanel::makeButtons()
     auto *buttons = new QWidget;
     auto *layout = newLayout<QHBoxLayout>(buttons);
     QPushButton *add = newButton(tr("&Add host"), u"addHostButton"_s, u"add"_s);
-    m_missing = newButton({}, u"addMissingHostsButton"_s, u"fill"_s);
+    m_addMissingButton = newButton({}, u"addMissingHostsButton"_s, u"fill"_s);
     QPushButton *pasteButton = newButton(tr("Pas&te"), u"pasteHostsButton"_s, u"paste"_s);
     pasteButton->setToolTip(
         tr("Paste lines of a hosts file, or names and addresses from a spreadsheet"));
-    m_remove = newButton(tr("&Remove"), u"removeHostButton"_s, u"remove"_s);
+    m_removeButton = newButton(tr("&Remove"), u"removeHostButton"_s, u"remove"_s);
     connect(add, &QPushButton::clicked, this, &HostsPanel::addHost);
-    connect(m_missing, &QPushButton::clicked, this, &HostsPanel::addMissing);
+    connect(m_addMissingButton, &QPushButton::clicked, this, &HostsPanel::addMissingHosts);
     connect(pasteButton, &QPushButton::clicked, this, &HostsPanel::paste);
-    connect(m_remove, &QPushButton::clicked, this, &HostsPanel::removeSelected);
-    for (QPushButton *button : {add, m_missing, pasteButton, m_remove})
+    connect(m_removeButton, &QPushButton::clicked, this, &HostsPanel::removeSelected);
+    for (QPushButton *button : {add, m_addMissingButton, pasteButton, m_removeButton})
         layout->addWidget(button);
     layout->addStretch(1);
     return buttons;
@@ -105,7 +105,7 @@ void HostsPanel::addHost()
     m_table->edit(name);
 }
 
-void HostsPanel::addMissing()
+void HostsPanel::addMissingHosts()
 {
     const int row = m_model->rowCount();
     m_model->addHosts(m_model->missingNames());
@@ -147,15 +147,15 @@ void HostsPanel::removeSelected()
     m_table->setCurrentIndex(m_model->index(next, HostsModel::NameColumn));
 }
 
-void HostsPanel::showRows()
+void HostsPanel::updateControls()
 {
     const auto missing = static_cast<int>(m_model->missingNames().size());
-    m_missing->setText(tr("Add %n &missing names", nullptr, missing));
-    m_missing->setVisible(missing > 0);
-    m_remove->setEnabled(m_table->selectionModel()->hasSelection());
+    m_addMissingButton->setText(tr("Add %n &missing names", nullptr, missing));
+    m_addMissingButton->setVisible(missing > 0);
+    m_removeButton->setEnabled(m_table->selectionModel()->hasSelection());
     const bool isEmpty = m_model->rowCount() == 0;
-    m_empty->setVisible(isEmpty);
-    m_table->setVisibleRowRange(isEmpty ? kEmptyRows : kFewestRows, kMaxHostRows);
+    m_emptyState->setVisible(isEmpty);
+    m_table->setVisibleRowRange(isEmpty ? kPlaceholderRows : kMinHostRows, kMaxHostRows);
 }
 
 } // namespace das

@@ -11,34 +11,34 @@ class HostsModel;
 class PlanSession;
 class PlanTable;
 
-/// The table of host names with its buttons: add, add what is missing, paste, remove.
+/// Shows the table of host names with buttons to add, paste and remove hosts.
 class HostsPanel : public QWidget {
     Q_OBJECT
 
 public:
     explicit HostsPanel(PlanSession &session);
 
-    /// Selects the host; false if there is none of that name.
+    /// Focuses the address cell of the host `name`. Returns false if the table has no such host.
     bool focusHost(const QString &name);
-    /// Takes in the lines of a hosts file from the clipboard.
+    /// Adds the hosts from the clipboard, which may contain lines of a hosts file or a spreadsheet.
     void paste();
-    /// Of a field for host names: the lines of a hosts file that are pasted there are meant for
-    /// the table.
+    /// Redirects a paste from the watched input field to the table if the clipboard contains lines
+    /// of a hosts file.
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     QWidget *makeHeading();
     QWidget *makeButtons();
     void addHost();
-    void addMissing();
+    void addMissingHosts();
     void removeSelected();
-    void showRows();
+    void updateControls();
 
     HostsModel *m_model;
     PlanTable *m_table;
-    EmptyState *m_empty;
-    QPushButton *m_missing = nullptr;
-    QPushButton *m_remove = nullptr;
+    EmptyState *m_emptyState;
+    QPushButton *m_addMissingButton = nullptr;
+    QPushButton *m_removeButton = nullptr;
 };
 
 } // namespace das
