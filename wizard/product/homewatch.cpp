@@ -12,16 +12,16 @@ namespace das {
 
 HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m_session(session)
 {
-    m_typing.setSingleShot(true);
-    m_typing.setInterval(500ms);
-    connect(&m_typing, &QTimer::timeout, this, &HomeWatch::lookLater);
+    m_scanDelay.setSingleShot(true);
+    m_scanDelay.setInterval(500ms);
+    connect(&m_scanDelay, &QTimer::timeout, this, &HomeWatch::startScan);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_watcher.isCanceled())
             m_session.setSurveysAround(m_watcher.result().homes, m_watcher.result().jars);
     });
-    connect(&session, &PlanSession::planReplaced, this, [this] { m_wanted.reset(); });
-    connect(&session, &PlanSession::planChanged, this, &HomeWatch::follow);
-    follow();
+    connect(&session, &PlanSession::planReplaced, this, [this] { m_scannedPlaces.reset(); });
+    connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleScanIfChanged);
+    scheduleScanIfChanged();
 }
 
 JarPlaces HomeWatch::places() const
@@ -39,24 +39,24 @@ JarPlaces HomeWatch::places() const
     return places;
 }
 
-void HomeWatch::follow()
+void HomeWatch::scheduleScanIfChanged()
 {
-    if (places() != m_wanted || m_session.plan().product != m_product)
-        m_typing.start();
+    if (places() != m_scannedPlaces || m_session.plan().product != m_product)
+        m_scanDelay.start();
 }
 
-void HomeWatch::lookLater()
+void HomeWatch::startScan()
 {
     const QString downloads = QStandardPaths::writableLocation(QStandardPaths::DownloadLocation);
-    if (m_downloads == nullptr && QFileInfo(downloads).isDir()) {
-        m_downloads = new QFileSystemWatcher({downloads}, this);
-        connect(m_downloads, &QFileSystemWatcher::directoryChanged, &m_typing,
+    if (m_downloadsWatcher == nullptr && QFileInfo(downloads).isDir()) {
+        m_downloadsWatcher = new QFileSystemWatcher({downloads}, this);
+        connect(m_downloadsWatcher, &QFileSystemWatcher::directoryChanged, &m_scanDelay,
                 qOverload<>(&QTimer::start));
     }
-    m_wanted = places();
+    m_scannedPlaces = places();
     m_product = m_session.plan().product;
-    m_watcher.setFuture({}); // what is read of other homes is dropped
-    m_watcher.setFuture(QtConcurrent::run([places = *m_wanted, product = m_product] {
+    m_watcher.setFuture({}); // Discard the result of an earlier scan that is still running.
+    m_watcher.setFuture(QtConcurrent::run([places = *m_scannedPlaces, product = m_product] {
         return PackSurveys{
             .source = {}, .homes = surveyHomes(places.homes, product), .jars = surveyJars(places)};
     }));

@@ -13,9 +13,11 @@ namespace das {
 
 class PlanSession;
 
-/// Looks through the homes of the plan that are folders of this machine and through the jars that
-/// lie around, and again when the plan names others; tells the session what it found. A home may
-/// lie on a disk that answers late, so it reads on a worker thread.
+/// Scans the plan's local installation folders and the available jars, and passes the results to
+/// the session.
+///
+/// The scan is repeated when the plan's paths or product change, or when the Downloads folder
+/// changes. It runs in a worker thread, because a folder may be on a slow disk.
 class HomeWatch : public QObject {
     Q_OBJECT
 
@@ -24,15 +26,18 @@ public:
 
 private:
     JarPlaces places() const;
-    void follow();
-    void lookLater();
+    void scheduleScanIfChanged();
+    void startScan();
 
     PlanSession &m_session;
-    QTimer m_typing; ///< they are read when typing pauses
-    std::optional<JarPlaces> m_wanted;
-    QString m_product; ///< of the plan; tells those homes apart that do not do so themselves
-    QFutureWatcher<PackSurveys> m_watcher;     ///< without the source
-    QFileSystemWatcher *m_downloads = nullptr; ///< made at the first look: the window comes first
+    QTimer m_scanDelay;                       ///< Delays the scan until the user pauses typing.
+    std::optional<JarPlaces> m_scannedPlaces; ///< The paths of the latest scan.
+    /// The plan's product ID at the latest scan. It is used for installation folders whose version
+    /// cannot be detected from their files.
+    QString m_product;
+    QFutureWatcher<PackSurveys> m_watcher; ///< The result does not include the product pack.
+    /// Watches the Downloads folder. The first scan creates it, so that the window opens sooner.
+    QFileSystemWatcher *m_downloadsWatcher = nullptr;
 };
 
 } // namespace das

@@ -19,14 +19,14 @@ JarButton::JarButton(PlanPage &page, PlanSession &session)
     setAutoDefault(false);
     connect(this, &QPushButton::clicked, this, &JarButton::startOrCancel);
     connect(&m_watcher, &QFutureWatcherBase::resultReadyAt, this, &JarButton::refresh);
-    connect(&m_watcher, &QFutureWatcherBase::finished, this, &JarButton::finish);
+    connect(&m_watcher, &QFutureWatcherBase::finished, this, &JarButton::onDownloadsFinished);
     connect(&session, &PlanSession::planReplaced, this, [this] {
         m_watcher.cancel();
-        m_awaited.clear();
+        m_manualDownloads.clear();
     });
     for (const auto changed : {&PlanSession::planChanged, &PlanSession::issuesChanged}) {
         connect(&session, changed, this, &JarButton::refresh);
-        connect(&session, changed, this, &JarButton::takeArrived, Qt::QueuedConnection);
+        connect(&session, changed, this, &JarButton::addManualDownloads, Qt::QueuedConnection);
     }
     refresh();
 }
@@ -40,8 +40,9 @@ void JarButton::startOrCancel()
 {
     if (m_watcher.isRunning())
         return m_watcher.cancel();
-    m_asked = missingJars(m_session.plan(), m_session.packs());
-    m_watcher.setFuture(QtConcurrent::run([jars = m_asked](QPromise<Result<QString>> &promise) {
+    m_requestedJars = missingJars(m_session.plan(), m_session.packs());
+    m_watcher.setFuture(QtConcurrent::run([jars = m_requestedJars](
+                                              QPromise<Result<QString>> &promise) {
         for (const JarSource &jar : jars) {
             if (!promise.isCanceled())
                 promise.addResult(downloadJar(jar, [&promise] { return promise.isCanceled(); }));
@@ -50,7 +51,7 @@ void JarButton::startOrCancel()
     refresh();
 }
 
-void JarButton::finish()
+void JarButton::onDownloadsFinished()
 {
     refresh();
     if (m_watcher.isCanceled())
@@ -58,29 +59,30 @@ void JarButton::finish()
     QStringList paths;
     QStringList reasons;
     QStringList pages;
-    for (int i = 0; i < m_asked.size(); ++i) {
+    for (int i = 0; i < m_requestedJars.size(); ++i) {
         const Result<QString> path = m_watcher.resultAt(i);
-        const JarSource byHand = withoutMaven(m_asked[i]);
+        const JarSource manualSource = withoutMaven(m_requestedJars[i]);
         if (path) {
             paths.append(*path);
-        } else if (!pages.contains(byHand.page)) {
-            reasons.append(Error{path.error().message, byHand.name}.text() + u'\n' + byHand.page);
-            pages.append(byHand.page);
-            m_awaited.append(byHand.name);
+        } else if (!pages.contains(manualSource.page)) {
+            reasons.append(Error{path.error().message, manualSource.name}.text() + u'\n' +
+                           manualSource.page);
+            pages.append(manualSource.page);
+            m_manualDownloads.append(manualSource.name);
         }
     }
-    use(paths);
+    addJarsToPlan(paths);
     if (pages.isEmpty())
         return;
     m_page.dialogs().ask(tr("Save these jars in your Downloads folder"), reasons.join(u"\n\n"_s),
-                         tr("&Open in browser"), tr("Cancel"), [pages](bool isWanted) {
-                             for (const QString &page : isWanted ? pages : QStringList())
+                         tr("&Open in browser"), tr("Cancel"), [pages](bool shouldOpen) {
+                             for (const QString &page : shouldOpen ? pages : QStringList())
                                  QDesktopServices::openUrl(QUrl(page));
                          });
 }
 
-/// The plan may have got one of them meanwhile.
-void JarButton::use(const QStringList &paths)
+/// Adds the jars at `paths` to the plan, except for jars that the plan got during the download.
+void JarButton::addJarsToPlan(const QStringList &paths)
 {
     QStringList missing;
     for (const JarSource &jar : missingJars(m_session.plan(), m_session.packs()))
@@ -93,15 +95,15 @@ void JarButton::use(const QStringList &paths)
     });
 }
 
-void JarButton::takeArrived()
+void JarButton::addManualDownloads()
 {
     QStringList paths;
     for (const JarSurvey &jar : m_session.packs().jars.around) {
-        if (m_awaited.removeAll(jar.name()) > 0)
+        if (m_manualDownloads.removeAll(jar.name()) > 0)
             paths.append(jar.path);
     }
     if (!paths.isEmpty())
-        use(paths);
+        addJarsToPlan(paths);
 }
 
 void JarButton::refresh()
@@ -111,10 +113,10 @@ void JarButton::refresh()
     setVisible(isRunning || !missing.isEmpty());
     setToolTip(missing.join(u'\n'));
     setIcon(das::icon(isRunning ? u"running"_s : u"down"_s));
-    setText(
-        isRunning
-            ? tr("Cancel (%1 of %2 done)").arg(m_watcher.future().resultCount()).arg(m_asked.size())
-            : tr("Download jars"));
+    setText(isRunning ? tr("Cancel (%1 of %2 done)")
+                            .arg(m_watcher.future().resultCount())
+                            .arg(m_requestedJars.size())
+                      : tr("Download jars"));
 }
 
 QStringList missingJarNames(const PlanSession &session)

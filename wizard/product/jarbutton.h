@@ -10,8 +10,10 @@ namespace das {
 class PlanPage;
 class PlanSession;
 
-/// Downloads all jars that the plan lacks, and is only there while it lacks any. For those that
-/// Maven cannot get it offers their makers' pages, and takes them when they arrive.
+/// A button that downloads the jars that the plan lacks. It is hidden if no jar is missing.
+///
+/// If Maven cannot download a jar, the button offers to open the vendor's download page, and adds
+/// the jar to the plan when it appears in the Downloads folder.
 class JarButton : public QPushButton {
     Q_OBJECT
 
@@ -21,19 +23,19 @@ public:
 
 private:
     void startOrCancel();
-    void finish();
-    void use(const QStringList &paths);
-    void takeArrived();
+    void onDownloadsFinished();
+    void addJarsToPlan(const QStringList &paths);
+    void addManualDownloads();
     void refresh();
 
     PlanPage &m_page;
     PlanSession &m_session;
-    QList<JarSource> m_asked; ///< of Maven, in the order of the results
-    QStringList m_awaited;    ///< names of the files that the user downloads
+    QList<JarSource> m_requestedJars; ///< The jars requested from Maven, in result order.
+    QStringList m_manualDownloads; ///< The file names of the jars that the user downloads manually.
     QFutureWatcher<Result<QString>> m_watcher;
 };
 
-/// The file names of missingJars().
+/// Returns the file names of the jars that the session's plan lacks; see missingJars().
 QStringList missingJarNames(const PlanSession &session);
 
 } // namespace das

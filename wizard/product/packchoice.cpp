@@ -27,7 +27,7 @@ namespace das {
 
 namespace {
 
-const QString kMergeKey = u"source"_s;
+const QString kPackUndoMergeKey = u"source"_s;
 
 } // namespace
 
@@ -39,33 +39,34 @@ PackChoice::PackChoice(PlanPage &page, PlanSession &session) : m_page(page), m_s
     connect(m_view, &PackView::productChosen, this, &PackChoice::adoptProduct);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_watcher.isCanceled())
-            inspected(m_watcher.result());
+            onInspectionFinished(m_watcher.result());
     });
     column->addWidget(m_view);
-    m_typing.setSingleShot(true);
-    m_typing.setInterval(300ms);
-    connect(&m_typing, &QTimer::timeout, this, &PackChoice::followSource);
-    m_reading.setSingleShot(true);
-    m_reading.setInterval(400ms);
-    connect(&m_reading, &QTimer::timeout, this, [this] { m_view->showReading(m_wanted); });
-    connect(&session, &PlanSession::planReplaced, this, [this] { m_isOpening = true; });
-    const auto follow = [this] {
-        if (!m_typing.isActive())
-            followSource();
-        m_isOpening = false;
+    m_typingDelay.setSingleShot(true);
+    m_typingDelay.setInterval(300ms);
+    connect(&m_typingDelay, &QTimer::timeout, this, &PackChoice::inspectIfPathChanged);
+    m_readingMessageDelay.setSingleShot(true);
+    m_readingMessageDelay.setInterval(400ms);
+    connect(&m_readingMessageDelay, &QTimer::timeout, this,
+            [this] { m_view->showReading(m_inspectedPath); });
+    connect(&session, &PlanSession::planReplaced, this, [this] { m_isOpeningPlan = true; });
+    const auto onPlanChanged = [this] {
+        if (!m_typingDelay.isActive())
+            inspectIfPathChanged();
+        m_isOpeningPlan = false;
     };
-    connect(&session, &PlanSession::planChanged, this, follow);
-    m_isOpening = !session.undoStack().canUndo();
-    follow();
+    connect(&session, &PlanSession::planChanged, this, onPlanChanged);
+    m_isOpeningPlan = !session.undoStack().canUndo();
+    onPlanChanged();
 }
 
 StepStatus PackChoice::status() const
 {
     const ProductProfile *profile = m_session.profile();
     const QString title = profile != nullptr ? profile->title : plan().product;
-    if (m_wanted.isEmpty() && !needsPack(plan()))
+    if (m_inspectedPath.isEmpty() && !needsPack(plan()))
         return {.summary = title, .state = StepState::Complete};
-    if (m_wanted.isEmpty())
+    if (m_inspectedPath.isEmpty())
         return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};
     if (!m_inspection)
         return {.summary = title, .state = StepState::Running};
@@ -79,7 +80,7 @@ StepStatus PackChoice::status() const
 QString PackChoice::reasonNotReady() const
 {
     if (!m_inspection)
-        return m_wanted.isEmpty() ? QString() : tr("Reading the product pack");
+        return m_inspectedPath.isEmpty() ? QString() : tr("Reading the product pack");
     if (m_inspection->profile != nullptr && m_inspection->profile->id != plan().product)
         return tr("Choose a pack of the planned version");
     return m_inspection->reasonNotReady;
@@ -87,49 +88,52 @@ QString PackChoice::reasonNotReady() const
 
 void PackChoice::load(const ClusterPlan &plan)
 {
-    if (m_path->text() != plan.source) {
-        const QSignalBlocker blocker(m_path);
-        m_path->setText(plan.source);
+    if (m_pathEdit->text() != plan.source) {
+        const QSignalBlocker blocker(m_pathEdit);
+        m_pathEdit->setText(plan.source);
     }
-    if (!m_typing.isActive())
-        followSource();
+    if (!m_typingDelay.isActive())
+        inspectIfPathChanged();
     showState();
 }
 
 QLayout *PackChoice::newPathRow()
 {
-    m_path = new QLineEdit;
-    m_path->setObjectName(u"sourceEdit"_s);
-    setHelp(*m_path, tr("The product pack as downloaded, in the version that runs on the nodes."));
-    m_path->setAcceptDrops(false); // a drop is a new pack, not more text
-    m_sign = m_path->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
-    m_sign->setVisible(false);
-    m_path->setPlaceholderText(tr("The zip or folder from WSO2"));
-    m_path->setMinimumWidth(Grid(this).chars(24));
-    connect(m_path, &QLineEdit::textChanged, this, &PackChoice::pathWasTyped);
-    connect(m_path, &QLineEdit::editingFinished, this, [this] {
-        if (m_typing.isActive())
-            followSource();
-        if (plan().source.startsWith(u'~')) // the plan may be read by another account
+    m_pathEdit = new QLineEdit;
+    m_pathEdit->setObjectName(u"sourceEdit"_s);
+    setHelp(*m_pathEdit,
+            tr("The product pack as downloaded, in the version that runs on the nodes."));
+    m_pathEdit->setAcceptDrops(
+        false); // A dropped file replaces the pack instead of inserting text.
+    m_statusIcon = m_pathEdit->addAction(icon(u"ok"_s), QLineEdit::TrailingPosition);
+    m_statusIcon->setVisible(false);
+    m_pathEdit->setPlaceholderText(tr("The zip or folder from WSO2"));
+    m_pathEdit->setMinimumWidth(Grid(this).chars(24));
+    connect(m_pathEdit, &QLineEdit::textChanged, this, &PackChoice::onPathTyped);
+    connect(m_pathEdit, &QLineEdit::editingFinished, this, [this] {
+        if (m_typingDelay.isActive())
+            inspectIfPathChanged();
+        // Expand "~", because another user may open the plan.
+        if (plan().source.startsWith(u'~'))
             setSource(m_session.resolved(plan().source));
     });
     auto *label = new QLabel(tr("Product &pack"));
-    label->setBuddy(m_path);
+    label->setBuddy(m_pathEdit);
     auto *field = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
     field->addWidget(label);
-    field->addWidget(m_path, 1);
+    field->addWidget(m_pathEdit, 1);
     auto *buttons = newLayout<QHBoxLayout>();
     const auto addButton = [&](const QString &text, const QString &name,
-                               void (PackChoice::*act)()) {
+                               void (PackChoice::*slot)()) {
         QPushButton *button = newButton(text, name);
-        connect(button, &QPushButton::clicked, this, act);
+        connect(button, &QPushButton::clicked, this, slot);
         buttons->addWidget(button);
         return button;
     };
     addButton(tr("Choose &zip..."), u"chooseZipButton"_s, &PackChoice::chooseFile);
     addButton(tr("Choose folder..."), u"chooseFolderButton"_s, &PackChoice::chooseFolder);
-    m_sample = addButton(tr("Use sample"), u"samplePackButton"_s, &PackChoice::useSamplePack);
-    m_sample->setToolTip(tr("To try DAS Setup without a product pack, use the sample pack."));
+    m_sampleButton = addButton(tr("Use sample"), u"samplePackButton"_s, &PackChoice::useSamplePack);
+    m_sampleButton->setToolTip(tr("To try DAS Setup without a product pack, use the sample pack."));
     auto *row = new WrappingRow(1.0 / 2);
     row->addLayout(field, 1);
     row->addLayout(buttons);
@@ -163,16 +167,16 @@ void PackChoice::useSamplePack()
 void PackChoice::choose(const QString &path)
 {
     m_session.endMerge();
-    m_wanted.clear(); // read it again, even if it is the same path
+    m_inspectedPath.clear(); // Force a new inspection, even if the path is unchanged.
     setSource(QDir::cleanPath(path));
-    followSource();
-    m_path->setFocus(Qt::OtherFocusReason);
+    inspectIfPathChanged();
+    m_pathEdit->setFocus(Qt::OtherFocusReason);
 }
 
-void PackChoice::pathWasTyped(const QString &text)
+void PackChoice::onPathTyped(const QString &text)
 {
     const QUrl url(text);
-    m_typing.start();
+    m_typingDelay.start();
     setSource(url.isLocalFile() ? url.toLocalFile() : text);
 }
 
@@ -180,17 +184,17 @@ void PackChoice::setSource(const QString &path)
 {
     m_session.update(
         tr("choice of the product pack"), [&](ClusterPlan &plan) { plan.source = path; },
-        kMergeKey);
+        kPackUndoMergeKey);
 }
 
-void PackChoice::followSource()
+void PackChoice::inspectIfPathChanged()
 {
-    m_typing.stop();
+    m_typingDelay.stop();
     const QString path = m_session.resolved(plan().source);
-    if (path == m_wanted)
+    if (path == m_inspectedPath)
         return;
-    m_wanted = path;
-    m_mayAdopt = !m_isOpening;
+    m_inspectedPath = path;
+    m_shouldAdoptProduct = !m_isOpeningPlan;
     inspect();
 }
 
@@ -198,27 +202,27 @@ void PackChoice::inspect()
 {
     m_inspection.reset();
     m_session.setSourceSurvey(std::nullopt);
-    m_shown.clear();
-    m_watcher.setFuture({}); // what is read of another path is dropped
-    if (m_wanted.isEmpty()) {
-        m_reading.stop();
+    m_displayedKey.clear();
+    m_watcher.setFuture({}); // Discard the result of an inspection that is still running.
+    if (m_inspectedPath.isEmpty()) {
+        m_readingMessageDelay.stop();
         showState();
     } else {
-        m_reading.start();
-        m_watcher.setFuture(
-            QtConcurrent::run(inspectPack, m_wanted, m_mayAdopt ? QString() : plan().product));
+        m_readingMessageDelay.start();
+        m_watcher.setFuture(QtConcurrent::run(inspectPack, m_inspectedPath,
+                                              m_shouldAdoptProduct ? QString() : plan().product));
     }
     emit m_page.statusChanged();
 }
 
-void PackChoice::inspected(const PackInspection &inspection)
+void PackChoice::onInspectionFinished(const PackInspection &inspection)
 {
-    m_reading.stop();
+    m_readingMessageDelay.stop();
     m_inspection = inspection;
-    if (m_mayAdopt && inspection.profile != nullptr) {
+    if (m_shouldAdoptProduct && inspection.profile != nullptr) {
         adoptProduct(inspection.profile->id);
         m_session.endMerge();
-        m_mayAdopt = false;
+        m_shouldAdoptProduct = false;
     }
     m_session.setSourceSurvey(inspection.survey);
     showState();
@@ -229,46 +233,46 @@ void PackChoice::adoptProduct(const QString &id)
 {
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
-        kMergeKey);
+        kPackUndoMergeKey);
     if (!m_inspection->candidates.isEmpty()) {
-        m_mayAdopt = false;
+        m_shouldAdoptProduct = false;
         inspect();
     }
 }
 
 void PackChoice::showState()
 {
-    m_sign->setVisible(m_inspection.has_value());
+    m_statusIcon->setVisible(m_inspection.has_value());
     if (m_inspection) {
         const bool isRecognised = m_inspection->profile != nullptr;
         const bool isMissing = !m_inspection->survey;
-        m_sign->setIcon(icon(isRecognised ? u"ok"_s : isMissing ? u"warning"_s : u"error"_s));
-        m_sign->setText(isRecognised ? tr("Detected pack") : m_inspection->problem.message);
-        m_path->setAccessibleDescription(m_sign->text());
+        m_statusIcon->setIcon(icon(isRecognised ? u"ok"_s : isMissing ? u"warning"_s : u"error"_s));
+        m_statusIcon->setText(isRecognised ? tr("Detected pack") : m_inspection->problem.message);
+        m_pathEdit->setAccessibleDescription(m_statusIcon->text());
     }
     showPack();
-    m_sample->setVisible(m_inspection ? !m_inspection->survey : m_wanted.isEmpty());
+    m_sampleButton->setVisible(m_inspection ? !m_inspection->survey : m_inspectedPath.isEmpty());
 }
 
 QList<Issue> PackChoice::notices() const
 {
     QList<Issue> notices = m_session.issuesUnder({u"source"_s});
-    // The panel for a pack of another version has the way out in it.
+    // PackView shows a version mismatch in a separate panel, which has a button to fix it.
     notices.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
     return notices;
 }
 
 void PackChoice::showPack()
 {
-    const QString shown = m_inspection         ? m_wanted + u' ' + plan().product
-                          : m_wanted.isEmpty() ? u"-"_s
-                                               : QString();
-    if (shown == m_shown)
+    const QString displayedKey = m_inspection ? m_inspectedPath + u' ' + plan().product
+                                 : m_inspectedPath.isEmpty() ? u"-"_s
+                                                             : QString();
+    if (displayedKey == m_displayedKey)
         return;
-    m_shown = shown;
+    m_displayedKey = displayedKey;
     if (m_inspection)
         m_view->showInspection(*m_inspection, plan().product, notices());
-    else if (m_wanted.isEmpty())
+    else if (m_inspectedPath.isEmpty())
         m_view->clear();
 }
 

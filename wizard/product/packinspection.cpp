@@ -10,8 +10,9 @@ namespace das {
 
 namespace {
 
-PackInspection unusable(const QString &path, const QString &reason, const QString &summary,
-                        const QString &advice, const Issue &problem)
+PackInspection unusablePackResult(const QString &path, const QString &reason,
+                                  const QString &summary, const QString &advice,
+                                  const Issue &problem)
 {
     PackSurvey survey;
     survey.path = path;
@@ -22,31 +23,32 @@ PackInspection unusable(const QString &path, const QString &reason, const QStrin
             .reasonNotReady = advice};
 }
 
-PackInspection unreadable(const QString &path, const Error &error)
+PackInspection unreadablePackResult(const QString &path, const Error &error)
 {
-    return unusable(
+    return unusablePackResult(
         path, error.text(), Text::tr("Cannot read the pack"), Text::tr("Choose another pack"),
         {.id = {},
          .message = Text::tr("%1 is not a valid product pack").arg(QFileInfo(path).fileName()),
          .detail = error.text()});
 }
 
-PackInspection unrecognised(const QString &path, const RecognisedPack &pack)
+PackInspection unrecognisedPackResult(const QString &path, const RecognisedPack &pack)
 {
     if (pack.candidates.isEmpty())
-        return unusable(path, pack.reason, Text::tr("Pack not supported"),
-                        Text::tr("Choose a supported pack"),
-                        {.id = {},
-                         .message = Text::tr("%1 is not supported").arg(pack.versionLine),
-                         .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.cause)});
-    PackInspection unclear = unusable(path, pack.reason, Text::tr("Unknown pack version"),
-                                      Text::tr("Choose the version of the pack"),
-                                      {.id = {},
-                                       .severity = Severity::Warning,
-                                       .message = Text::tr("Which version is this pack?"),
-                                       .detail = Text::tr("Its files match several versions.")});
-    unclear.candidates = pack.candidates;
-    return unclear;
+        return unusablePackResult(
+            path, pack.reason, Text::tr("Pack not supported"), Text::tr("Choose a supported pack"),
+            {.id = {},
+             .message = Text::tr("%1 is not supported").arg(pack.versionLine),
+             .detail = Text::tr("Detected from bin/version.txt. %1.").arg(pack.cause)});
+    PackInspection ambiguous =
+        unusablePackResult(path, pack.reason, Text::tr("Unknown pack version"),
+                           Text::tr("Choose the version of the pack"),
+                           {.id = {},
+                            .severity = Severity::Warning,
+                            .message = Text::tr("Which version is this pack?"),
+                            .detail = Text::tr("Its files match several versions.")});
+    ambiguous.candidates = pack.candidates;
+    return ambiguous;
 }
 
 } // namespace
@@ -64,12 +66,12 @@ PackInspection inspectPack(const QString &path, const QString &product)
             .status = {.summary = Text::tr("Pack not found"), .state = StepState::Warning}};
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
-        return unreadable(path, pack.error());
+        return unreadablePackResult(path, pack.error());
     const Result<RecognisedPack> recognised = recognisePack(**pack, product);
     if (!recognised)
-        return unreadable(path, recognised.error());
+        return unreadablePackResult(path, recognised.error());
     if (recognised->profile == nullptr)
-        return unrecognised(path, *recognised);
+        return unrecognisedPackResult(path, *recognised);
     PackSurvey survey = surveyPack(**pack, *recognised->profile);
     survey.path = path;
     return {recognised->profile, survey};

@@ -11,26 +11,30 @@
 
 namespace das {
 
-/// What was found at the path of a stock pack.
+/// The result of inspecting the path of a product pack.
 struct PackInspection {
-    const ProductProfile *profile = nullptr; ///< nullptr: it is not recognised
-    /// What the rules judge, or why the pack is of no use; none if nothing is there.
+    const ProductProfile *profile =
+        nullptr; ///< The pack's product; nullptr if it is not recognised.
+    /// The pack's contents for the validation rules, or the reason why the pack is unusable. Empty
+    /// if the path does not exist.
     std::optional<PackSurvey> survey = {};
 
-    // Of a pack that is not recognised:
+    // The following members are set only if the pack is not recognised.
     Issue problem = {};
     StepStatus status = {};
     QString reasonNotReady = {};
-    QStringList candidates = {}; ///< ids of the versions that it may be
+    QStringList candidates = {}; ///< The IDs of the product versions that match the pack's files.
 };
 
-/// Opens the pack at `path`, recognises it and looks through it. `product`: which it is, where it
-/// does not tell; may be empty. It reads files: not for the GUI thread.
+/// Opens the pack at `path`, detects its product and surveys its contents.
+///
+/// `product` is the product ID to assume if the version is ambiguous; it may be empty. A failure is
+/// reported in PackInspection::problem. The function reads files, so call it in a worker thread.
 PackInspection inspectPack(const QString &path, const QString &product);
 
-/// "WSO2 Data Analytics Server" of "WSO2 Data Analytics Server v3.0.0".
+/// Returns the product name without the version, such as "WSO2 Data Analytics Server".
 QString productName(const ProductProfile &profile);
-/// "3.0.0"
+/// Returns the product's version number, such as "3.0.0".
 QString productVersion(const ProductProfile &profile);
 
 } // namespace das

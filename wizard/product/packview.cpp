@@ -50,7 +50,7 @@ void PackView::clear()
 {
     if (m_content != nullptr) {
         m_content->hide();
-        m_content->deleteLater(); // the button that led here may be in it
+        m_content->deleteLater(); // The content may contain the button that is handling a click.
     }
     m_content = new QWidget;
     m_layout = newLayout<QVBoxLayout>(m_content);

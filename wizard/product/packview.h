@@ -9,32 +9,32 @@ class QVBoxLayout;
 
 namespace das {
 
-/// Which product the chosen pack is, or why it is of no use.
+/// Shows the detected product of the chosen pack, or the reason why the pack is unusable.
 class PackView : public QWidget {
     Q_OBJECT
 
 public:
     explicit PackView(QWidget *parent = nullptr);
 
-    /// No pack is chosen.
+    /// Empties the view, for example because no pack is chosen.
     void clear();
     void showReading(const QString &path);
-    /// `plannedProduct`: the id in the plan, which may be another one than the pack's. `notices`:
-    /// what its user should know of a recognised pack.
+    /// Shows the result of an inspection. `plannedProduct` is the plan's product ID, which may
+    /// differ from the pack's product. `notices` are shown only for a recognised pack.
     void showInspection(const PackInspection &inspection, const QString &plannedProduct,
                         const QList<Issue> &notices);
 
 signals:
-    /// The plan should be for this product, that of the pack.
+    /// Emitted when the user chooses `id` as the product of the pack and the plan.
     void productChosen(const QString &id);
 
 private:
-    /// With a button for each version that the pack may be.
+    /// Adds a panel with the problem, and a button for each version that matches the pack.
     void addProblem(const PackInspection &inspection);
     void addMismatch(const ProductProfile &pack, const QString &plannedProduct);
     QLabel *addLine(const QString &iconName, const QString &text);
 
-    QWidget *m_content = nullptr; ///< made anew for each pack
+    QWidget *m_content = nullptr; ///< The container of all child widgets; clear() replaces it.
     QVBoxLayout *m_layout = nullptr;
 };
 
