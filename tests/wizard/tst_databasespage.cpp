@@ -165,7 +165,7 @@ void TestDatabasesPage::kindOfServer_BringsWhatIsUsualThere()
     QCOMPARE(connection.host, before.connection().host);
     QVERIFY(service->isVisible() && !screen.find<QLineEdit>("mysqlUserEdit")->isVisible());
     QVERIFY(screen.find<QLineEdit>("accountsPasswordEdit")->isVisible());
-    QCOMPARE(columnOf(screen, Column::AccountColumn).first(4),
+    QCOMPARE(columnOf(screen, Column::UserColumn).first(4),
              (QStringList{u"DAS_USERS"_s, u"DAS_REGISTRY"_s, u"DAS_METRICS"_s,
                           u"DAS_PROCESSED_DATA"_s}));
     QCOMPARE(columnOf(screen, Column::NameColumn), QStringList());
@@ -178,7 +178,7 @@ void TestDatabasesPage::kindOfServer_BringsWhatIsUsualThere()
 void TestDatabasesPage::oracle_TakesServiceOrSid()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-    changeServer(plan, u"main"_s, typeNamed("oracle"_L1));
+    changeConnectionType(plan, u"main"_s, typeNamed("oracle"_L1));
     const Screen screen(plan);
     screen.fill("databaseServiceEdit", u"pdb1"_s);
     QCOMPARE(screen.session.plan().connection().service, u"pdb1"_s);
@@ -323,7 +323,7 @@ void TestDatabasesPage::table_ChangesThePlan()
 {
     Screen screen;
     QVERIFY(set(screen, 1, Column::NameColumn, u" registry "_s));
-    QVERIFY(!set(screen, 1, Column::HoldsColumn, u"x"_s));
+    QVERIFY(!set(screen, 1, Column::PurposeColumn, u"x"_s));
     QVERIFY(!set(screen, 1, Column::StateColumn, u"x"_s));
     QCOMPARE(screen.session.plan().databases.registry.name, u"registry"_s);
     QCOMPARE(screen.session.undoStack().undoText(), u"change of a database name"_s);
@@ -336,11 +336,11 @@ void TestDatabasesPage::accounts_AreOneForEachDatabase()
     Screen screen;
     const ClusterPlan before = screen.session.plan();
     screen.click("accountsCheck");
-    QCOMPARE(columnOf(screen, Column::AccountColumn).first(2),
+    QCOMPARE(columnOf(screen, Column::UserColumn).first(2),
              (QStringList{u"das_users"_s, u"das_registry"_s}));
     QCOMPARE(columnOf(screen, Column::PasswordColumn).first(2),
              (QStringList{u"same as above"_s, u"same as above"_s}));
-    QVERIFY(set(screen, 0, Column::AccountColumn, u"people"_s));
+    QVERIFY(set(screen, 0, Column::UserColumn, u"people"_s));
     QVERIFY(set(screen, 0, Column::PasswordColumn, u"s3cret"_s));
     QCOMPARE(screen.session.plan().databases.users.user, u"people"_s);
     QCOMPARE(screen.session.secrets().value(u"databases.users.password"_s), u"s3cret"_s);

@@ -13,25 +13,28 @@ namespace das {
 
 class PlanSession;
 
-/// Creates the databases that the server does not have, in a worker thread. It ends with this
-/// object.
+/// Creates the plan's missing databases in a worker thread. The destructor cancels the work and
+/// waits for the thread.
 class DatabaseCreation : public QObject {
     Q_OBJECT
 
 public:
-    /// Gives the names of the databases that were created; ends soon after `isCancelled`.
+    /// A function that creates the databases and returns their names. It must return soon after
+    /// `isCancelled` returns true.
     using Creator =
         std::function<Result<QStringList>(const ProbeInput &input, const CancelCheck &isCancelled)>;
 
     explicit DatabaseCreation(PlanSession &session, QObject *parent = nullptr);
     ~DatabaseCreation() override;
-    /// For tests: replaces the database server.
+    /// Replaces the function that creates the databases, so that tests need no database server.
     void setCreator(const Creator &creator) { m_creator = creator; }
 
-    /// With the plan and the password as they are now; nothing if one is under way.
+    /// Starts creating the databases with the current plan and passwords. Does nothing if a
+    /// creation is already running.
     void start();
 
 signals:
+    /// Emitted with the names of the created databases, or with the error that stopped the work.
     void finished(const das::Result<QStringList> &created);
 
 private:

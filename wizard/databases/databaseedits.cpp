@@ -10,10 +10,11 @@ namespace das {
 
 namespace {
 
-const QString kAnyDatabase = u"{database}"_s;
+const QString kDatabaseNamePlaceholder = u"{database}"_s;
 
-/// "DAS_EVENT_STORE", for the purpose "eventStore".
-QString accountName(const SharedDatabase &shared, const DatabaseType &type)
+/// Returns the default user name for a database, such as "das_event_store" for "eventStore". The
+/// name is in upper case if databases of this type are users (schemas).
+QString defaultDatabaseUser(const SharedDatabase &shared, const DatabaseType &type)
 {
     QString name = u"das_"_s;
     for (const QChar c : QString(shared.key))
@@ -21,23 +22,25 @@ QString accountName(const SharedDatabase &shared, const DatabaseType &type)
     return type.usesUserAsDatabase ? name.toUpper() : name;
 }
 
-QString usualName(const SharedDatabase &shared, const DatabaseType &type)
+QString defaultNameForType(const SharedDatabase &shared, const DatabaseType &type)
 {
-    return type.usesUserAsDatabase ? accountName(shared, type) : QString(shared.defaultName);
+    return type.usesUserAsDatabase ? defaultDatabaseUser(shared, type)
+                                   : QString(shared.defaultName);
 }
 
-/// After a database has come to another kind of server.
-void follow(Database &database, const SharedDatabase &shared, const DatabaseType &before,
-            const DatabaseType &after)
+/// Adapts the name and user of a database that has moved to another type of database server.
+void adaptToDatabaseType(Database &database, const SharedDatabase &shared,
+                         const DatabaseType &oldType, const DatabaseType &newType)
 {
-    if (database.name == usualName(shared, before))
-        database.name = usualName(shared, after);
-    if (after.usesUserAsDatabase)
+    if (database.name == defaultNameForType(shared, oldType))
+        database.name = defaultNameForType(shared, newType);
+    if (newType.usesUserAsDatabase)
         database.user.clear();
 }
 
-/// "pg1" of "pg1.orders.example"; an address stays whole.
-QString shortHost(const QString &name)
+/// Returns the first label of a host name: "pg1" for "pg1.orders.example". An IP address is
+/// returned unchanged.
+QString shortHostName(const QString &name)
 {
     bool isAddress = name.contains(u':');
     if (!isAddress)
@@ -54,11 +57,11 @@ QString connectionTitle(const DatabaseConnection &connection)
                                         : Text::tr("%1 (custom URL)").arg(connection.type->title);
     QStringList hosts;
     for (const DatabaseHost &host : hostsOf(connection))
-        hosts.append(shortHost(host.name));
+        hosts.append(shortHostName(host.name));
     const QString last = hosts.takeLast();
-    const QString all =
+    const QString hostList =
         hosts.isEmpty() ? last : Text::tr("%1 and %2").arg(hosts.join(u", "_s), last);
-    return Text::tr("%1 on %2").arg(connection.type->title, all);
+    return Text::tr("%1 on %2").arg(connection.type->title, hostList);
 }
 
 DatabaseConnection &connectionNamed(ClusterPlan &plan, const QString &name)
@@ -105,19 +108,20 @@ void removeConnection(ClusterPlan &plan, const QString &name)
     }
     if (plan.connectionOf(plan.databases.local).name == removed.name)
         plan.databases.local.connection = target;
-    plan.connections.removeIf(
-        [&removed](const DatabaseConnection &each) { return each.name == removed.name; });
+    plan.connections.removeIf([&removed](const DatabaseConnection &connection) {
+        return connection.name == removed.name;
+    });
 }
 
-void changeServer(ClusterPlan &plan, const QString &name, const DatabaseType &type)
+void changeConnectionType(ClusterPlan &plan, const QString &name, const DatabaseType &type)
 {
     DatabaseConnection &connection = connectionNamed(plan, name);
-    const DatabaseType &before = *connection.type;
+    const DatabaseType &oldType = *connection.type;
     changeType(connection, type);
     for (const SharedDatabase &shared : sharedDatabases()) {
         Database &database = plan.databases.*shared.member;
         if (&plan.connectionOf(database) == &connection)
-            follow(database, shared, before, type);
+            adaptToDatabaseType(database, shared, oldType, type);
     }
 }
 
@@ -129,12 +133,12 @@ void setUrl(DatabaseConnection &connection, const QString &url)
     connection.url = url;
     const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
     if (!parts) {
-        // jdbc:KIND:loadbalance://db1,db2/ names hosts all the same, which can be tested.
-        static const QRegularExpression strategy(u"\\A(jdbc:[a-z]+:)[a-z:+]+(?=//)"_s);
-        const std::optional<DatabaseUrl> plain =
-            readJdbcUrl(QString(url).replace(strategy, u"\\1"_s));
-        connection.host = plain ? plain->host : QString();
-        connection.port = plain ? plain->port.toInt() : connection.port;
+        // A URL such as jdbc:KIND:loadbalance://db1,db2/ still contains hosts that can be tested.
+        static const QRegularExpression subprotocolPattern(u"\\A(jdbc:[a-z]+:)[a-z:+]+(?=//)"_s);
+        const std::optional<DatabaseUrl> plainUrl =
+            readJdbcUrl(QString(url).replace(subprotocolPattern, u"\\1"_s));
+        connection.host = plainUrl ? plainUrl->host : QString();
+        connection.port = plainUrl ? plainUrl->port.toInt() : connection.port;
         return;
     }
     connection.host = parts->host;
@@ -143,11 +147,11 @@ void setUrl(DatabaseConnection &connection, const QString &url)
     connection.service = parts->service;
     connection.sid = parts->sid;
     connection.instance = parts->instance;
-    if (connection.type->buildUrl(connection, kAnyDatabase) == url)
+    if (connection.type->buildUrl(connection, kDatabaseNamePlaceholder) == url)
         connection.url.clear();
 }
 
-void tidyUrl(DatabaseConnection &connection)
+void clearRedundantUrl(DatabaseConnection &connection)
 {
     const std::optional<DatabaseUrl> parts = readJdbcUrl(connection.url);
     if (parts && isSameUrl(connection.type->buildUrl(connection, parts->database),
@@ -155,14 +159,14 @@ void tidyUrl(DatabaseConnection &connection)
         connection.url.clear();
 }
 
-bool hasAccounts(const ClusterPlan &plan)
+bool hasSeparateUsers(const ClusterPlan &plan)
 {
     return std::ranges::any_of(sharedDatabases(), [&plan](const SharedDatabase &shared) {
         return !(plan.databases.*shared.member).user.isEmpty();
     });
 }
 
-void setAccounts(ClusterPlan &plan, bool on)
+void setSeparateUsers(ClusterPlan &plan, bool on)
 {
     for (const SharedDatabase &shared : sharedDatabases()) {
         Database &database = plan.databases.*shared.member;
@@ -170,28 +174,28 @@ void setAccounts(ClusterPlan &plan, bool on)
         if (!on)
             database.user.clear();
         else if (shared.isNeededBy(plan) && !type.usesUserAsDatabase)
-            database.user = accountName(shared, type);
+            database.user = defaultDatabaseUser(shared, type);
     }
 }
 
 void moveDatabase(ClusterPlan &plan, const SharedDatabase &shared, const QString &connection)
 {
     Database &database = plan.databases.*shared.member;
-    const DatabaseType &before = *plan.connectionOf(database).type;
+    const DatabaseType &oldType = *plan.connectionOf(database).type;
     database.connection = connection;
     database.isEmbedded = false;
     if (database.name.isEmpty() && database.url.isEmpty())
-        database.name = usualName(shared, before);
-    follow(database, shared, before, *plan.connectionOf(database).type);
+        database.name = defaultNameForType(shared, oldType);
+    adaptToDatabaseType(database, shared, oldType, *plan.connectionOf(database).type);
 }
 
-void embedLocal(ClusterPlan &plan)
+void embedLocalRegistries(ClusterPlan &plan)
 {
     plan.databases.local.isEmbedded = true;
     plan.databases.local.connection.clear();
 }
 
-void moveLocal(ClusterPlan &plan, const QString &connection)
+void moveLocalRegistries(ClusterPlan &plan, const QString &connection)
 {
     plan.databases.local.isEmbedded = false;
     plan.databases.local.connection = connection;

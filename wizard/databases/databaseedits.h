@@ -1,42 +1,49 @@
 #pragma once
 
+/// \file
+/// The changes that the Databases page makes to a plan. DatabasesPage, DatabaseModel and ServerRows
+/// call each editing function inside one undoable step.
+
 #include "plan/databases.h"
 
 namespace das {
 
-/// What the page Databases does to a plan in one step.
-
-/// "PostgreSQL on 10.100.7.53", "Oracle on db1 and db2"; without a host the kind alone.
+/// Returns a title such as "PostgreSQL on 10.100.7.53" or "Oracle on db1 and db2". Without a host,
+/// the title is the database type, followed by "(custom URL)" if the connection has a URL.
 QString connectionTitle(const DatabaseConnection &connection);
 
-/// The connection of that name, or the first where there is none.
+/// Returns the connection called `name`, or the first connection if no connection has that name.
 DatabaseConnection &connectionNamed(ClusterPlan &plan, const QString &name);
 const DatabaseConnection &connectionNamed(const ClusterPlan &plan, const QString &name);
 
-/// Adds one to another server, on which nothing lies yet; returns its name.
+/// Adds a connection that has no host and no databases yet, and returns its name.
 QString addConnection(ClusterPlan &plan);
-/// What lies on it goes to the first of the others.
+/// Removes a connection and moves its databases to the first remaining connection. Does nothing if
+/// the plan has only one connection.
 void removeConnection(ClusterPlan &plan, const QString &name);
-/// Makes a connection one to another kind of server. Databases that have the names that are usual
-/// there get those that are usual here.
-void changeServer(ClusterPlan &plan, const QString &name, const DatabaseType &type);
+/// Changes the database type of the connection `name`. Databases that have the default names of the
+/// old type get the default names of the new type.
+void changeConnectionType(ClusterPlan &plan, const QString &name, const DatabaseType &type);
 
-/// Takes the parts out of a URL in which {database} stands for the database. What they cannot
-/// express stays a URL.
+/// Sets the connection's type, host, port and parameters from a JDBC URL, in which {database} is a
+/// placeholder for the database name. Keeps the URL itself only if those fields cannot reproduce
+/// it.
 void setUrl(DatabaseConnection &connection, const QString &url);
-/// Leaves the URL to the parts where they mean the same. A password in it is dropped.
-void tidyUrl(DatabaseConnection &connection);
+/// Clears the connection's custom URL if its host, port and parameters produce an equivalent URL. A
+/// password in the URL is ignored in the comparison, and is dropped with the URL.
+void clearRedundantUrl(DatabaseConnection &connection);
 
-/// Whether databases have accounts of their own, beside those that are accounts themselves.
-bool hasAccounts(const ClusterPlan &plan);
-/// Gives each shared database an account of its own, or takes all of them away.
-void setAccounts(ClusterPlan &plan, bool on);
+/// Returns whether any shared database has a separate user. Oracle schemas do not count.
+bool hasSeparateUsers(const ClusterPlan &plan);
+/// Gives each shared database a separate user if `on` is true; otherwise removes those users.
+void setSeparateUsers(ClusterPlan &plan, bool on);
 
-/// Puts a shared database on that connection.
+/// Moves a shared database to the connection with the name `connection`.
 void moveDatabase(ClusterPlan &plan, const SharedDatabase &shared, const QString &connection);
-/// Puts each node's own registry into a file of its home, or on that connection, where the
-/// databases get the names of the nodes unless they have names.
-void embedLocal(ClusterPlan &plan);
-void moveLocal(ClusterPlan &plan, const QString &connection);
+/// Stores the local registry of each node in an embedded H2 file in its installation folder.
+void embedLocalRegistries(ClusterPlan &plan);
+/// Moves the local registries to the connection with the name `connection`. Nodes without a
+/// database name get a default name that is based on the node's name.
+void moveLocalRegistries(ClusterPlan &plan, const QString &connection);
 
 } // namespace das

@@ -12,34 +12,35 @@ namespace das {
 
 namespace {
 
-const QString kLocal = u"local"_s;
+const QString kLocalRegistryKey = u"local"_s;
 
-const SharedDatabase *sharedOf(const QString &purpose)
+const SharedDatabase *sharedDatabaseForKey(const QString &purpose)
 {
     const auto found = std::ranges::find(sharedDatabases(), purpose, &SharedDatabase::key);
     return found == sharedDatabases().end() ? nullptr : &*found;
 }
 
-QString embeddedText()
+QString embeddedDatabaseText()
 {
     return DatabaseModel::tr("H2 file on each node");
 }
 
-StateText nothingToDo()
+StateText noSetupNeededState()
 {
     return {u"skipped"_s, DatabaseModel::tr("no setup needed")};
 }
 
 bool isEditable(const DatabaseRow &row, int column)
 {
-    const bool isPlaced = row.purpose == kLocal || row.isChosen; // there is nothing but its place
+    // For local registries and embedded databases, only the location can be edited.
+    const bool isLocationOnly = row.purpose == kLocalRegistryKey || row.hasLocationChoice;
     switch (column) {
     case DatabaseModel::NameColumn:
-        return !row.isAccount && (!isPlaced || row.isChosen);
-    case DatabaseModel::AccountColumn:
-        return !isPlaced || (row.isAccount && row.isChosen);
+        return !row.isSchema && (!isLocationOnly || row.hasLocationChoice);
+    case DatabaseModel::UserColumn:
+        return !isLocationOnly || (row.isSchema && row.hasLocationChoice);
     case DatabaseModel::PasswordColumn:
-        return !isPlaced;
+        return !isLocationOnly;
     default:
         return column == DatabaseModel::ConnectionColumn;
     }
@@ -49,7 +50,7 @@ bool isEditable(const DatabaseRow &row, int column)
 
 DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
     : RowsModel(
-          {{tr("Purpose"), &DatabaseRow::holds},
+          {{tr("Purpose"), &DatabaseRow::purposeTitle},
            {.title = tr("Connection"),
             .text = &DatabaseRow::connection,
             .help = tr("The server that hosts the database. Press Alt+Down to choose.")},
@@ -58,7 +59,7 @@ DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
             .help = tr("The name of the database in the JDBC URL. Use a separate database for each "
                        "purpose.")},
            {.title = tr("User"),
-            .text = &DatabaseRow::account,
+            .text = &DatabaseRow::user,
             .help =
                 tr("The database user. In Oracle, this is the schema that contains the tables.")},
            {.title = tr("Password"),
@@ -83,13 +84,13 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
     const DatabaseRow &row = rows()[index.row()];
     const int column = index.column();
     if (role == CellDelegate::ChoicesRole)
-        return column == ConnectionColumn || (row.isChosen && isEditable(row, column))
-                   ? placesOf(row)
+        return column == ConnectionColumn || (row.hasLocationChoice && isEditable(row, column))
+                   ? locationChoices(row)
                    : QStringList();
     if (column == PasswordColumn && role == CellDelegate::SecretRole)
         return true;
     if (column == PasswordColumn && role == Qt::EditRole)
-        return QString(); // what is typed takes its place
+        return QString(); // The editor starts empty, and the typed text replaces the password.
     return RowsModel::data(index, role);
 }
 
@@ -107,45 +108,45 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     const DatabaseRow row = rows()[index.row()];
     const QString text = value.toString().trimmed();
     if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty()) {
-        move(row, value.toInt());
+        moveToLocation(row, value.toInt());
     } else if (index.column() == PasswordColumn) {
         setPassword(row, value.toString());
-    } else if (index.column() == NameColumn || row.isAccount) {
-        rename(*sharedOf(row.purpose), text);
+    } else if (index.column() == NameColumn || row.isSchema) {
+        rename(*sharedDatabaseForKey(row.purpose), text);
     } else {
         m_session.update(tr("change of a database user"), [&row, &text](ClusterPlan &plan) {
-            Database &database = plan.databases.*sharedOf(row.purpose)->member;
+            Database &database = plan.databases.*sharedDatabaseForKey(row.purpose)->member;
             database.user = text == plan.connectionOf(database).user ? QString() : text;
         });
     }
     return true;
 }
 
-QModelIndex DatabaseModel::cellOf(const QString &where) const
+QModelIndex DatabaseModel::cellForKey(const QString &fieldKey) const
 {
-    const QString purpose = where.section(u'/', 1, 1);
+    const QString purpose = fieldKey.section(u'/', 1, 1);
     const auto row = std::ranges::find(rows(), purpose, &DatabaseRow::purpose);
-    if (!where.startsWith("databases/"_L1) || row == rows().end())
+    if (!fieldKey.startsWith("databases/"_L1) || row == rows().end())
         return {};
-    const QString value = where.section(u'/', 2);
-    const Column column = value == "password"_L1                 ? PasswordColumn
-                          : value == "connection"_L1             ? ConnectionColumn
-                          : value == "user"_L1 || row->isAccount ? AccountColumn
-                                                                 : NameColumn;
+    const QString value = fieldKey.section(u'/', 2);
+    const Column column = value == "password"_L1                ? PasswordColumn
+                          : value == "connection"_L1            ? ConnectionColumn
+                          : value == "user"_L1 || row->isSchema ? UserColumn
+                                                                : NameColumn;
     return index(static_cast<int>(row - rows().begin()), column);
 }
 
-bool DatabaseModel::isNeeded(Column column) const
+bool DatabaseModel::isColumnNeeded(Column column) const
 {
     switch (column) {
     case ConnectionColumn:
         return m_session.plan().connections.size() > 1;
     case NameColumn:
-        return !std::ranges::all_of(rows(), &DatabaseRow::isAccount);
-    case AccountColumn:
+        return !std::ranges::all_of(rows(), &DatabaseRow::isSchema);
+    case UserColumn:
     case PasswordColumn:
-        return std::ranges::any_of(rows(), &DatabaseRow::isAccount) ||
-               hasAccounts(m_session.plan());
+        return std::ranges::any_of(rows(), &DatabaseRow::isSchema) ||
+               hasSeparateUsers(m_session.plan());
     default:
         return true;
     }
@@ -156,8 +157,8 @@ void DatabaseModel::reload()
     const ClusterPlan &plan = m_session.plan();
     QList<DatabaseRow> rows;
     for (const SharedDatabase &shared : sharedDatabases()) {
-        const bool isFile = (plan.databases.*shared.member).isEmbedded;
-        if (shared.isNeededBy(plan) || (isFile && shared.presence == Presence::Required))
+        const bool isEmbedded = (plan.databases.*shared.member).isEmbedded;
+        if (shared.isNeededBy(plan) || (isEmbedded && shared.presence == Presence::Required))
             rows.append(sharedRow(shared));
     }
     rows.append(localRow());
@@ -171,25 +172,28 @@ DatabaseRow DatabaseModel::sharedRow(const SharedDatabase &shared) const
     const DatabaseConnection &connection = plan.connectionOf(database);
     const QString name = databaseNameOf(plan, database);
     DatabaseRow row{.purpose = shared.key,
-                    .holds = Text::tr(shared.title),
+                    .purposeTitle = Text::tr(shared.title),
                     .connection = connectionTitle(connection),
-                    .isAccount = connection.type->usesUserAsDatabase};
+                    .isSchema = connection.type->usesUserAsDatabase};
     if (database.isEmbedded) {
-        row.isChosen = plan.connections.size() == 1;
-        row.connection = embeddedText();
-        (row.isAccount ? row.account : row.name) = row.isChosen ? embeddedText() : QString();
-        row.state = nothingToDo();
+        row.hasLocationChoice = plan.connections.size() == 1;
+        row.connection = embeddedDatabaseText();
+        (row.isSchema ? row.user : row.name) =
+            row.hasLocationChoice ? embeddedDatabaseText() : QString();
+        row.state = noSetupNeededState();
         return row;
     }
-    row.name = row.isAccount ? QString() : name;
-    row.account = row.isAccount ? name : userOf(plan, database);
+    row.name = row.isSchema ? QString() : name;
+    row.user = row.isSchema ? name : userOf(plan, database);
     row.password = m_session.secrets().contains(databasePasswordName(shared.key))
                        ? QString(8, u'●')
                        : tr("same as above");
-    const ClusterPlan all = withConnectionsForUrls(plan); // as it is tested
-    const Database &tested = all.databases.*shared.member;
-    row.state = databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
-                              all.connectionOf(tested), {databaseNameOf(all, tested)});
+    // The connection tests use this form of the plan.
+    const ClusterPlan testedPlan = withConnectionsForUrls(plan);
+    const Database &tested = testedPlan.databases.*shared.member;
+    row.state =
+        databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
+                      testedPlan.connectionOf(tested), {databaseNameOf(testedPlan, tested)});
     return row;
 }
 
@@ -198,53 +202,54 @@ DatabaseRow DatabaseModel::localRow() const
     const ClusterPlan &plan = m_session.plan();
     const Database &local = plan.databases.local;
     const DatabaseConnection &connection = plan.connectionOf(local);
-    DatabaseRow row{.purpose = kLocal,
-                    .holds = tr("Local registry (one per node)"),
-                    .connection = local.isEmbedded ? embeddedText() : connectionTitle(connection),
-                    .isAccount = connection.type->usesUserAsDatabase,
-                    .isChosen = plan.connections.size() == 1};
+    DatabaseRow row{.purpose = kLocalRegistryKey,
+                    .purposeTitle = tr("Local registry (one per node)"),
+                    .connection =
+                        local.isEmbedded ? embeddedDatabaseText() : connectionTitle(connection),
+                    .isSchema = connection.type->usesUserAsDatabase,
+                    .hasLocationChoice = plan.connections.size() == 1};
     QStringList names;
     for (const NodePlan &node : plan.nodes)
         names.append(node.database);
-    QString &name = row.isAccount ? row.account : row.name;
-    if (row.isChosen)
+    QString &name = row.isSchema ? row.user : row.name;
+    if (row.hasLocationChoice)
         name = row.connection;
     else if (!local.isEmbedded)
         name = tr("one per node");
     row.state = local.isEmbedded || names.isEmpty()
-                    ? nothingToDo()
+                    ? noSetupNeededState()
                     : databaseState(ConnectionTests::of(m_session).tests({kDatabaseProbe}),
                                     connection, names);
     return row;
 }
 
-QStringList DatabaseModel::placesOf(const DatabaseRow &row) const
+QStringList DatabaseModel::locationChoices(const DatabaseRow &row) const
 {
-    QStringList places;
+    QStringList locations;
     for (const DatabaseConnection &connection : m_session.plan().connections)
-        places.append(connectionTitle(connection));
-    const SharedDatabase *shared = sharedOf(row.purpose);
-    // What all nodes share must not be a file of each; the metrics may (facts: databases,
-    // purposes).
+        locations.append(connectionTitle(connection));
+    const SharedDatabase *shared = sharedDatabaseForKey(row.purpose);
+    // A database that all nodes share cannot be an embedded file on each node. The metrics database
+    // is the exception (facts: databases, purposes).
     if (shared == nullptr || shared->tables == TableSource::MetricsScript)
-        places.append(embeddedText());
-    return places;
+        locations.append(embeddedDatabaseText());
+    return locations;
 }
 
-void DatabaseModel::move(const DatabaseRow &row, int place)
+void DatabaseModel::moveToLocation(const DatabaseRow &row, int locationIndex)
 {
-    m_session.update(tr("move of a database"), [&row, place](ClusterPlan &plan) {
-        const SharedDatabase *shared = sharedOf(row.purpose);
-        const bool isFile = place >= plan.connections.size();
-        const QString connection = isFile ? QString() : plan.connections[place].name;
-        if (shared != nullptr && isFile)
+    m_session.update(tr("move of a database"), [&row, locationIndex](ClusterPlan &plan) {
+        const SharedDatabase *shared = sharedDatabaseForKey(row.purpose);
+        const bool isEmbedded = locationIndex >= plan.connections.size();
+        const QString connection = isEmbedded ? QString() : plan.connections[locationIndex].name;
+        if (shared != nullptr && isEmbedded)
             (plan.databases.*shared->member).isEmbedded = true;
         else if (shared != nullptr)
             moveDatabase(plan, *shared, connection);
-        else if (isFile)
-            embedLocal(plan);
+        else if (isEmbedded)
+            embedLocalRegistries(plan);
         else
-            moveLocal(plan, connection);
+            moveLocalRegistries(plan, connection);
     });
 }
 
@@ -255,7 +260,7 @@ void DatabaseModel::rename(const SharedDatabase &shared, const QString &name)
         database.isEmbedded = false;
         database.name = name;
         if (plan.connectionOf(database).type->usesUserAsDatabase)
-            database.user.clear(); // the name is who signs in
+            database.user.clear(); // The database name is also the user name.
     });
 }
 

@@ -8,31 +8,33 @@ namespace das {
 class PlanSession;
 struct SharedDatabase;
 
-/// What the cluster keeps in databases, as a row of the table.
+/// One row of the table on the Databases page: a shared database, or the nodes' local registries.
 struct DatabaseRow {
-    QString purpose; ///< key of the plan file: "users"; "local" for each node's own registry
-    QString holds;   ///< "Shared registry"
+    /// The database's key in the plan file, such as "users"; "local" for the local registries.
+    QString purpose;
+    QString purposeTitle; ///< The purpose for display, such as "Shared registry".
     QString connection;
     QString name = {};
-    QString account = {};
-    QString password = {};  ///< only whether there is one
-    bool isAccount = false; ///< the database is an account there
-    bool isChosen = false;  ///< its name says where it lies, and is chosen from a list
+    QString user = {};
+    QString password = {}; ///< A placeholder that shows whether a password is set.
+    bool isSchema = false; ///< Whether the database is a user (schema), as in Oracle.
+    /// Whether the name cell shows the location of the database and offers a list of locations.
+    bool hasLocationChoice = false;
     StateText state = {};
 
     bool operator==(const DatabaseRow &) const = default;
 };
 
-/// What goes where: the shared databases, then the nodes' own.
+/// An editable table model that lists the shared databases, followed by the local registries.
 class DatabaseModel : public RowsModel<DatabaseRow> {
     Q_OBJECT
 
 public:
     enum Column : quint8 {
-        HoldsColumn,
+        PurposeColumn,
         ConnectionColumn,
         NameColumn,
-        AccountColumn,
+        UserColumn,
         PasswordColumn,
         StateColumn
     };
@@ -43,19 +45,20 @@ public:
     Qt::ItemFlags flags(const QModelIndex &index) const override;
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
-    /// What the plan and the tests say now; comes by itself, but after others heard of a change.
+    /// Rebuilds the rows from the plan and the test results. The model also reloads automatically,
+    /// but other receivers of a change signal may run first.
     void reload();
-    /// The cell of a key of the plan file, or an invalid index.
-    QModelIndex cellOf(const QString &where) const;
-    /// Whether a column says something in this plan.
-    bool isNeeded(Column column) const;
+    /// Returns the cell that shows the plan key `fieldKey`, or an invalid index if no cell does.
+    QModelIndex cellForKey(const QString &fieldKey) const;
+    /// Returns whether `column` contains useful information for the current plan.
+    bool isColumnNeeded(Column column) const;
 
 private:
     DatabaseRow sharedRow(const SharedDatabase &shared) const;
     DatabaseRow localRow() const;
-    /// Where a row may lie, in words.
-    QStringList placesOf(const DatabaseRow &row) const;
-    void move(const DatabaseRow &row, int place);
+    /// Returns the titles of the locations that the database in `row` can be moved to.
+    QStringList locationChoices(const DatabaseRow &row) const;
+    void moveToLocation(const DatabaseRow &row, int locationIndex);
     void rename(const SharedDatabase &shared, const QString &name);
     void setPassword(const DatabaseRow &row, const QString &password);
 

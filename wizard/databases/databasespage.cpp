@@ -33,11 +33,12 @@ namespace das {
 
 namespace {
 
-constexpr qreal kSqlWidth = 96;  // x
-constexpr qreal kSqlHeight = 20; // G
+constexpr qreal kSqlWidth = 96;  // The width of the SQL popover in characters.
+constexpr qreal kSqlHeight = 20; // The minimum height of the SQL view in grid lines.
 
-/// Whether it was added and not filled in: no database lies on it yet, so that no rule asks.
-bool isEmpty(const DatabaseConnection &connection, const ClusterPlan &plan)
+/// Returns whether `connection` has no host, no URL and no shared database. No validation rule
+/// reports such a connection.
+bool isBlankConnection(const DatabaseConnection &connection, const ClusterPlan &plan)
 {
     return connection.host.isEmpty() && connection.url.isEmpty() &&
            std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &shared) {
@@ -45,17 +46,18 @@ bool isEmpty(const DatabaseConnection &connection, const ClusterPlan &plan)
            });
 }
 
-/// What the test of a connection says, or an issue that is worse.
-QString iconNameOf(const QList<ConnectionTest> &tests, const QList<Issue> &issues,
-                   const DatabaseConnection &connection)
+/// Returns the icon for a connection's tab: an error if the connection has validation errors,
+/// otherwise the result of its connection test.
+QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue> &issues,
+                          const DatabaseConnection &connection)
 {
     if (countIssues(issues).errors > 0)
         return u"error"_s;
-    const auto isItsOwn = [where =
-                               connectionKey(connection, "host"_L1)](const ConnectionTest &test) {
-        return test.task.where == where && test.state == TestState::Done && !test.isStale;
-    };
-    const auto test = std::ranges::find_if(tests, isItsOwn);
+    const auto isCurrentResult =
+        [where = connectionKey(connection, "host"_L1)](const ConnectionTest &test) {
+            return test.task.where == where && test.state == TestState::Done && !test.isStale;
+        };
+    const auto test = std::ranges::find_if(tests, isCurrentResult);
     if (test == tests.end())
         return u"todo"_s;
     return test->isProved() ? u"ok"_s : u"warning"_s;
@@ -72,12 +74,12 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     addHeaderButtons();
     body()->addWidget(m_tabs);
     m_form = addForm();
-    m_form->setIssueExclusion(&ServerRows::isShown);
-    m_rows = new ServerRows(*this, *m_form);
+    m_form->setIssueExclusion(&ServerRows::displaysIssue);
+    m_serverRows = new ServerRows(*this, *m_form);
     connect(m_tabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addTable();
     addConnectionTest();
-    addSql();
+    addSqlPopover();
     connect(&ConnectionTests::of(session), &ConnectionTests::changed, this, [this] {
         if (isVisible()) {
             loadTabs(plan());
@@ -93,7 +95,7 @@ StepStatus DatabasesPage::status() const
     const QList<DatabaseConnection> &connections = plan().connections;
     QStringList titles;
     for (const DatabaseConnection &connection : connections) {
-        if (isEmpty(connection, plan()))
+        if (isBlankConnection(connection, plan()))
             return {.summary = Text::tr("The %1 host is missing").arg(connection.type->title),
                     .state = StepState::NotVisited};
         titles.append(connection.type->title);
@@ -107,12 +109,12 @@ StepStatus DatabasesPage::status() const
                       ? tr("%1, %n servers", nullptr, int(connections.size())).arg(titles.first())
                       : tr("%1 and %2")
                             .arg(titles.mid(0, titles.size() - 1).join(u", "_s), titles.last());
-    return withFailedTests({.summary = summary}, m_connection->counts());
+    return withFailedTests({.summary = summary}, m_connectionTestPanel->counts());
 }
 
 bool DatabasesPage::focusField(const QString &where)
 {
-    if (const QModelIndex cell = m_model->cellOf(where); cell.isValid()) {
+    if (const QModelIndex cell = m_model->cellForKey(where); cell.isValid()) {
         m_table->setCurrentIndex(cell);
         m_form->ensureWidgetVisible(m_table);
         m_table->setFocus(Qt::OtherFocusReason);
@@ -120,8 +122,8 @@ bool DatabasesPage::focusField(const QString &where)
     }
     if (where.startsWith("connections/"_L1)) {
         loadTabs(plan());
-        const DatabaseConnection wanted = connectionNamed(plan(), where.section(u'/', 1, 1));
-        m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(wanted)));
+        const DatabaseConnection connection = connectionNamed(plan(), where.section(u'/', 1, 1));
+        m_tabs->setCurrentIndex(static_cast<int>(plan().connections.indexOf(connection)));
     }
     return PlanPage::focusField(where);
 }
@@ -138,51 +140,51 @@ QString DatabasesPage::helpText() const
 void DatabasesPage::load(const ClusterPlan &plan)
 {
     loadTabs(plan);
-    m_rows->choose(chosen());
+    m_serverRows->setConnection(currentConnectionName());
     m_form->load(plan);
-    m_rows->load(plan);
+    m_serverRows->load(plan);
     loadTable(plan);
-    if (m_sql->isVisible())
-        m_sql->load();
+    if (m_sqlView->isVisible())
+        m_sqlView->load();
 }
 
 void DatabasesPage::addHeaderButtons()
 {
-    m_remove = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
-    m_remove->setToolTip(tr("Its databases move to the first connection"));
+    m_removeButton = newButton(tr("Re&move connection"), u"removeConnectionButton"_s);
+    m_removeButton->setToolTip(tr("Its databases move to the first connection"));
     QPushButton *add = newButton(tr("&Add connection"), u"addConnectionButton"_s, u"add"_s);
     add->setToolTip(tr("For databases on another server"));
-    connect(m_remove, &QPushButton::clicked, this, &DatabasesPage::removeServer);
+    connect(m_removeButton, &QPushButton::clicked, this, &DatabasesPage::removeServer);
     connect(add, &QPushButton::clicked, this, &DatabasesPage::addServer);
-    headerButtons()->addWidget(m_remove, 0, Qt::AlignBottom);
+    headerButtons()->addWidget(m_removeButton, 0, Qt::AlignBottom);
     headerButtons()->addWidget(add, 0, Qt::AlignBottom);
 }
 
 void DatabasesPage::addTable()
 {
-    auto *head = newLayout<QHBoxLayout>();
+    auto *headerLayout = newLayout<QHBoxLayout>();
     m_tableHint = new SecondaryLabel;
-    m_accounts = new QCheckBox(tr("Separate user &for each database"));
-    m_accounts->setObjectName(u"accountsCheck"_s);
-    setHelp(*m_accounts,
+    m_separateUsersCheck = new QCheckBox(tr("Separate user &for each database"));
+    m_separateUsersCheck->setObjectName(u"accountsCheck"_s);
+    setHelp(*m_separateUsersCheck,
             tr("Each database gets its own user. Rows without a password use the one above."));
-    connect(m_accounts, &QCheckBox::clicked, this, [this](bool on) {
+    connect(m_separateUsersCheck, &QCheckBox::clicked, this, [this](bool on) {
         session().update(on ? tr("separate database users") : tr("one user for all databases"),
-                         [on](ClusterPlan &plan) { setAccounts(plan, on); });
+                         [on](ClusterPlan &plan) { setSeparateUsers(plan, on); });
     });
-    m_create = newButton({}, u"createDatabasesButton"_s);
-    connect(m_create, &QPushButton::clicked, this,
+    m_createButton = newButton({}, u"createDatabasesButton"_s);
+    connect(m_createButton, &QPushButton::clicked, this,
             [this] { askToCreate(databasesToCreate(tests())); });
     QPushButton *sql = newButton(tr("Show S&QL"), u"showSqlButton"_s);
     connect(sql, &QPushButton::clicked, this,
             [this, sql] { m_sqlPopover->openAt(sql, Grid(this).chars(kSqlWidth)); });
-    head->addWidget(newHeading(tr("Databases")));
-    head->addWidget(m_tableHint, 1);
-    head->addWidget(m_accounts);
-    head->addWidget(m_create);
-    head->addWidget(sql);
+    headerLayout->addWidget(newHeading(tr("Databases")));
+    headerLayout->addWidget(m_tableHint, 1);
+    headerLayout->addWidget(m_separateUsersCheck);
+    headerLayout->addWidget(m_createButton);
+    headerLayout->addWidget(sql);
     m_form->addGap();
-    m_form->addLayout(head);
+    m_form->addLayout(headerLayout);
 
     m_table = new PlanTable(u"databasesTable"_s);
     m_table->setAccessibleName(tr("Databases"));
@@ -197,25 +199,27 @@ void DatabasesPage::addTable()
 
 void DatabasesPage::addConnectionTest()
 {
-    m_connection = addConnectionPanel({.probes = {kDatabaseProbe},
-                                       .untouched = tr("The test changes nothing."),
-                                       .makeRows = [this](const QList<ConnectionTest> &tests) {
-                                           return databaseRows(tests, plan());
-                                       }});
-    connect(m_connection, &ConnectionPanel::createRequested, this, &DatabasesPage::askToCreate);
-    connect(m_creation, &DatabaseCreation::finished, this, &DatabasesPage::tellCreated);
+    m_connectionTestPanel =
+        addConnectionPanel({.probes = {kDatabaseProbe},
+                            .untouched = tr("The test changes nothing."),
+                            .makeRows = [this](const QList<ConnectionTest> &tests) {
+                                return databaseRows(tests, plan());
+                            }});
+    connect(m_connectionTestPanel, &ConnectionPanel::createRequested, this,
+            &DatabasesPage::askToCreate);
+    connect(m_creation, &DatabaseCreation::finished, this, &DatabasesPage::onDatabasesCreated);
 }
 
-void DatabasesPage::addSql()
+void DatabasesPage::addSqlPopover()
 {
     m_sqlPopover = new Popover(this);
     m_sqlPopover->setObjectName(u"sqlPopover"_s);
-    m_sql = new SqlView(session());
-    m_sql->setMinimumHeight(Grid(this).lines(kSqlHeight));
-    m_sqlPopover->createTitledLayout(tr("SQL that creates the databases"))->addWidget(m_sql);
+    m_sqlView = new SqlView(session());
+    m_sqlView->setMinimumHeight(Grid(this).lines(kSqlHeight));
+    m_sqlPopover->createTitledLayout(tr("SQL that creates the databases"))->addWidget(m_sqlView);
 }
 
-QString DatabasesPage::chosen() const
+QString DatabasesPage::currentConnectionName() const
 {
     return connectionNamed(plan(), m_tabs->tabData(m_tabs->currentIndex()).toString()).name;
 }
@@ -225,11 +229,11 @@ QList<ConnectionTest> DatabasesPage::tests() const
     return ConnectionTests::of(session()).tests({kDatabaseProbe});
 }
 
-/// The tabs stand in the order of the connections.
+/// Updates the tabs, which are in the same order as the plan's connections.
 void DatabasesPage::loadTabs(const ClusterPlan &plan)
 {
     const QSignalBlocker blocker(m_tabs);
-    const QString before = chosen();
+    const QString selectedName = currentConnectionName();
     const auto count = static_cast<int>(plan.connections.size());
     while (m_tabs->count() > count)
         m_tabs->removeTab(m_tabs->count() - 1);
@@ -240,41 +244,41 @@ void DatabasesPage::loadTabs(const ClusterPlan &plan)
         const DatabaseConnection &connection = plan.connections[i];
         const QList<Issue> issues = session().issuesUnder({u"connections/"_s + connection.name});
         m_tabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
-        m_tabs->setTabIcon(i, icon(iconNameOf(tested, issues, connection)));
+        m_tabs->setTabIcon(i, icon(connectionTabIcon(tested, issues, connection)));
         m_tabs->setTabData(i, connection.name);
-        if (connection.name == before)
+        if (connection.name == selectedName)
             m_tabs->setCurrentIndex(i);
     }
     m_tabs->setVisible(count > 1);
-    m_remove->setVisible(count > 1);
+    m_removeButton->setVisible(count > 1);
 }
 
 void DatabasesPage::loadTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    const bool areAccounts =
-        std::ranges::all_of(plan.connections, [](const DatabaseConnection &each) {
-            return each.type->usesUserAsDatabase;
+    const bool areAllSchemas =
+        std::ranges::all_of(plan.connections, [](const DatabaseConnection &connection) {
+            return connection.type->usesUserAsDatabase;
         });
     for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
-                              DatabaseModel::AccountColumn, DatabaseModel::PasswordColumn})
-        m_table->setColumnHidden(column, !m_model->isNeeded(column));
+                              DatabaseModel::UserColumn, DatabaseModel::PasswordColumn})
+        m_table->setColumnHidden(column, !m_model->isColumnNeeded(column));
     m_table->fitColumnsToWidth();
     m_table->updateGeometry();
     m_tableHint->setText(plan.connections.size() > 1 ? tr("Choose a connection for each database")
-                         : areAccounts ? tr("In Oracle, each database is a user (schema)")
-                                       : QString());
-    m_accounts->setVisible(!areAccounts);
-    m_accounts->setChecked(hasAccounts(plan));
+                         : areAllSchemas ? tr("In Oracle, each database is a user (schema)")
+                                         : QString());
+    m_separateUsersCheck->setVisible(!areAllSchemas);
+    m_separateUsersCheck->setChecked(hasSeparateUsers(plan));
     const auto missing = static_cast<int>(databasesToCreate(tests()).size());
-    m_create->setText(tr("&Create %n databases...", nullptr, missing));
-    m_create->setVisible(missing > 0);
-    const bool hasLocal = !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
-    if (hasLocal)
+    m_createButton->setText(tr("&Create %n databases...", nullptr, missing));
+    m_createButton->setVisible(missing > 0);
+    const bool hasLocalDatabases = !plan.databases.local.isEmbedded && !plan.nodes.isEmpty();
+    if (hasLocalDatabases)
         m_localHint->setText(tr("Each node has its own registry database, such as %1. Change the "
                                 "names on the Nodes and roles page.")
                                  .arg(plan.nodes.first().database));
-    m_localHint->setVisible(hasLocal);
+    m_localHint->setVisible(hasLocalDatabases);
 }
 
 void DatabasesPage::addServer()
@@ -287,35 +291,37 @@ void DatabasesPage::addServer()
 
 void DatabasesPage::removeServer()
 {
-    session().update(tr("removal of a connection"),
-                     [name = chosen()](ClusterPlan &plan) { removeConnection(plan, name); });
+    session().update(
+        tr("removal of a connection"),
+        [name = currentConnectionName()](ClusterPlan &plan) { removeConnection(plan, name); });
     focusField(connectionKey("host"_L1));
 }
 
 void DatabasesPage::askToCreate(const QStringList &names)
 {
     const auto count = static_cast<int>(names.size());
-    const bool isOne = plan().connections.size() == 1;
+    const bool hasSingleConnection = plan().connections.size() == 1;
     dialogs().ask(
-        isOne ? tr("Create %n databases on %1?", nullptr, count).arg(plan().connection().host)
-              : tr("Create %n databases?", nullptr, count),
+        hasSingleConnection
+            ? tr("Create %n databases on %1?", nullptr, count).arg(plan().connection().host)
+            : tr("Create %n databases?", nullptr, count),
         tr("%1. Nothing else changes on the server.").arg(names.join(", "_L1)), tr("&Create"),
         tr("Cancel"), [this](bool create) {
             if (!create)
                 return;
-            m_connection->showNote(tr("Creating the databases. You can keep working."));
+            m_connectionTestPanel->showNote(tr("Creating the databases. You can keep working."));
             m_creation->start();
         });
 }
 
-void DatabasesPage::tellCreated(const Result<QStringList> &created)
+void DatabasesPage::onDatabasesCreated(const Result<QStringList> &created)
 {
     if (!created) {
-        m_connection->showNote(created.error().text());
+        m_connectionTestPanel->showNote(created.error().text());
         return;
     }
-    m_connection->start(); // which shows what is there now
-    m_connection->showNote(tr("%n databases created.", nullptr, int(created->size())));
+    m_connectionTestPanel->start(); // Test again, so that the table shows the new databases.
+    m_connectionTestPanel->showNote(tr("%n databases created.", nullptr, int(created->size())));
 }
 
 } // namespace das

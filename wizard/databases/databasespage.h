@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// The wizard's Databases page. The page table in wizard/window/pagetable.cpp creates it.
+
 #include "page/planpage.h"
 
 class QCheckBox;
@@ -19,7 +22,7 @@ class ServerRows;
 class SqlView;
 struct ConnectionTest;
 
-/// The connections to database servers, one at a time, and what goes where.
+/// Edits the connections to database servers, one tab each, and assigns the databases to them.
 class DatabasesPage : public PlanPage {
     Q_OBJECT
 
@@ -37,30 +40,30 @@ private:
     void addHeaderButtons();
     void addTable();
     void addConnectionTest();
-    void addSql();
-    /// The connection that the form shows.
-    QString chosen() const;
+    void addSqlPopover();
+    /// Returns the name of the connection whose tab is selected.
+    QString currentConnectionName() const;
     QList<ConnectionTest> tests() const;
     void loadTabs(const ClusterPlan &plan);
     void loadTable(const ClusterPlan &plan);
     void addServer();
     void removeServer();
     void askToCreate(const QStringList &names);
-    void tellCreated(const Result<QStringList> &created);
+    void onDatabasesCreated(const Result<QStringList> &created);
 
-    QPushButton *m_remove = nullptr;
+    QPushButton *m_removeButton = nullptr;
     QTabBar *m_tabs;
     Form *m_form;
-    ServerRows *m_rows;
+    ServerRows *m_serverRows;
     DatabaseModel *m_model;
     PlanTable *m_table = nullptr;
     SecondaryLabel *m_tableHint = nullptr;
     SecondaryLabel *m_localHint = nullptr;
-    QCheckBox *m_accounts = nullptr;
-    QPushButton *m_create = nullptr;
+    QCheckBox *m_separateUsersCheck = nullptr;
+    QPushButton *m_createButton = nullptr;
     Popover *m_sqlPopover = nullptr;
-    SqlView *m_sql = nullptr;
-    ConnectionPanel *m_connection = nullptr;
+    SqlView *m_sqlView = nullptr;
+    ConnectionPanel *m_connectionTestPanel = nullptr;
     DatabaseCreation *m_creation;
 };
 

@@ -13,19 +13,20 @@ namespace das {
 
 namespace {
 
-const QString kMissing = u"missing"_s;
-const QString kCheck = u"databases"_s;
+const QString kMissingDatabasesFact = u"missing"_s;
+const QString kDatabasesCheckId = u"databases"_s;
 
-/// nullptr where nobody came so far as to look.
+/// Returns the report that lists the missing databases, or nullptr if the test did not get that
+/// far.
 const ProbeReport *databasesReport(const ConnectionTest &test)
 {
     const auto found = std::ranges::find_if(test.reports, [](const ProbeReport &report) {
-        return report.check == kCheck && report.facts.contains(kMissing);
+        return report.check == kDatabasesCheckId && report.facts.contains(kMissingDatabasesFact);
     });
     return found == test.reports.end() ? nullptr : &*found;
 }
 
-StateText presentState(const ProbeReport &report, const QString &name)
+StateText existingDatabaseState(const ProbeReport &report, const QString &name)
 {
     const QJsonValue count = report.facts.value(u"tableCounts"_s).toObject().value(name);
     if (!count.isDouble())
@@ -34,30 +35,32 @@ StateText presentState(const ProbeReport &report, const QString &name)
             count.toInt() == 0 ? Text::tr("empty") : Text::tr("%n tables", nullptr, count.toInt())};
 }
 
-/// Whether the panel leaves that check to the table, or has nothing to say about it.
-bool isQuiet(const QString &check, const ProbeReport *report)
+/// Returns whether the test panel hides `check`. Minor checks are hidden unless they found a
+/// problem, and warnings about missing databases appear in the table instead.
+bool isHiddenCheck(const QString &check, const ProbeReport *report)
 {
-    static const QStringList details{kCheck,        u"tls"_s,      u"rights"_s,
-                                     u"encoding"_s, u"settings"_s, u"driver"_s};
-    if (!details.contains(check))
+    static const QStringList minorChecks{kDatabasesCheckId, u"tls"_s,      u"rights"_s,
+                                         u"encoding"_s,     u"settings"_s, u"driver"_s};
+    if (!minorChecks.contains(check))
         return false;
     if (report == nullptr || report->status == ProbeStatus::Passed ||
         report->status == ProbeStatus::Skipped)
         return true;
-    return report->status == ProbeStatus::Warned && check == kCheck;
+    return report->status == ProbeStatus::Warned && check == kDatabasesCheckId;
 }
 
-/// The test without what is quiet.
-ConnectionTest loudPart(ConnectionTest test)
+/// Returns `test` without the checks and reports that the test panel hides.
+ConnectionTest withoutHiddenChecks(ConnectionTest test)
 {
     const QList<ProbeReport> reports = test.reports;
     const auto reportOf = [&reports](const QString &check) {
         const auto found = std::ranges::find(reports, check, &ProbeReport::check);
         return found == reports.end() ? nullptr : &*found;
     };
-    test.reports.removeIf([](const ProbeReport &report) { return isQuiet(report.check, &report); });
+    test.reports.removeIf(
+        [](const ProbeReport &report) { return isHiddenCheck(report.check, &report); });
     test.task.checks.removeIf(
-        [&](const ProbeCheck &check) { return isQuiet(check.id, reportOf(check.id)); });
+        [&](const ProbeCheck &check) { return isHiddenCheck(check.id, reportOf(check.id)); });
     return test;
 }
 
@@ -76,19 +79,19 @@ StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnec
         if (report == nullptr && test.state == TestState::Running)
             return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
-            continue; // another host of the server may have told
-        const QStringList missing = namesIn(*report, kMissing);
-        const QStringList locked = namesIn(*report, u"notCreatable"_s);
+            continue; // Another host of the same connection may have a report.
+        const QStringList missing = namesIn(*report, kMissingDatabasesFact);
+        const QStringList notCreatable = namesIn(*report, u"notCreatable"_s);
         const auto count = static_cast<int>(std::ranges::count_if(
             names, [&missing](const QString &name) { return missing.contains(name); }));
-        const bool isLocked = std::ranges::any_of(
-            names, [&locked](const QString &name) { return locked.contains(name); });
-        const QString icon = isLocked ? u"warning"_s : u"todo"_s;
+        const bool isNotCreatable = std::ranges::any_of(
+            names, [&notCreatable](const QString &name) { return notCreatable.contains(name); });
+        const QString icon = isNotCreatable ? u"warning"_s : u"todo"_s;
         if (count == names.size())
             return {icon, Text::tr("missing")};
         if (count > 0)
             return {icon, Text::tr("%1 of %2 missing").arg(count).arg(names.size())};
-        return names.size() == 1 ? presentState(*report, names.first())
+        return names.size() == 1 ? existingDatabaseState(*report, names.first())
                                  : StateText{u"ok"_s, Text::tr("all exist")};
     }
     return {u"todo"_s, Text::tr("not tested")};
@@ -101,9 +104,9 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
         const ProbeReport *report = test.isStale ? nullptr : databasesReport(test);
         if (report == nullptr)
             continue;
-        const QStringList locked = namesIn(*report, u"notCreatable"_s);
-        for (const QString &name : namesIn(*report, kMissing)) {
-            if (!locked.contains(name) && !names.contains(name))
+        const QStringList notCreatable = namesIn(*report, u"notCreatable"_s);
+        for (const QString &name : namesIn(*report, kMissingDatabasesFact)) {
+            if (!notCreatable.contains(name) && !names.contains(name))
                 names.append(name);
         }
     }
@@ -113,13 +116,13 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
 QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const ClusterPlan &plan)
 {
     if (tests.size() == 1)
-        return rowsOfChecks({loudPart(tests.first())});
-    const ClusterPlan all = withConnectionsForUrls(plan);
+        return rowsOfChecks({withoutHiddenChecks(tests.first())});
+    const ClusterPlan testedPlan = withConnectionsForUrls(plan);
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);
-        for (ConnectionRow row : rowsOfTargets({loudPart(test)}, tests.size())) {
-            row.title = connectionTitle(connectionNamed(all, name));
+        for (ConnectionRow row : rowsOfTargets({withoutHiddenChecks(test)}, tests.size())) {
+            row.title = connectionTitle(connectionNamed(testedPlan, name));
             rows.append(row);
         }
     }

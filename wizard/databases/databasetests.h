@@ -5,15 +5,18 @@
 
 namespace das {
 
-/// What the tests found of these databases of a connection: one, or those of all nodes.
+/// Returns the tested state of the databases `names` on `connection`, such as "missing" or "all
+/// exist". `names` is one shared database or the local registries of all nodes.
 StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnection &connection,
                         const QStringList &names);
 
-/// The databases that are missing and may be created with the account of their connection.
+/// Returns the names of the missing databases that their connection's user is allowed to create.
 QStringList databasesToCreate(const QList<ConnectionTest> &tests);
 
-/// What the tests say beside that: of one server a row for each question that somebody would ask
-/// or has to, of several a row for each.
+/// Returns the result rows for the test panel of the Databases page.
+///
+/// A single server gets one row for each check, and several servers get rows for each server.
+/// Minor checks are shown only if they found a problem.
 QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const ClusterPlan &plan);
 
 } // namespace das

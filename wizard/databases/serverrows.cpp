@@ -23,7 +23,7 @@ namespace das {
 
 namespace {
 
-constexpr qreal kKindWidth = 26;
+constexpr qreal kDatabaseTypeWidth = 26;
 constexpr qreal kServiceWidth = 18;
 
 /// Makes the labels of these fields equally wide, so that the fields below each other line up.
@@ -57,33 +57,34 @@ ServerRows::ServerRows(PlanPage &page, Form &form)
     addServerRow();
     addHostRow();
     addUrlRow();
-    addAccountRows();
+    addCredentialRows();
     addRememberRow();
-    addMadeUrlRow();
+    addUrlPreviewRow();
 }
 
-void ServerRows::choose(const QString &name)
+void ServerRows::setConnection(const QString &name)
 {
-    m_name = name;
+    m_connectionName = name;
     m_form.setConnection(name);
     const QString password =
         passwordName(m_session.plan(), connectionNamed(m_session.plan(), name));
-    for (PasswordField *field : std::as_const(m_passwords))
+    for (PasswordField *field : std::as_const(m_passwordFields))
         field->setPasswordName(password);
-    m_remember->setPasswordName(password);
+    m_rememberCheck->setPasswordName(password);
 }
 
-bool ServerRows::isShown(const Issue &issue)
+bool ServerRows::displaysIssue(const Issue &issue)
 {
     return issue.id == "mysql.driver-jar.missing"_L1 && !issue.fix.apply;
 }
 
 void ServerRows::load(const ClusterPlan &plan)
 {
-    const DatabaseConnection &connection = connectionNamed(plan, m_name);
+    const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
     const DatabaseType &type = *connection.type;
-    const bool hasUrl = m_editedUrls.contains(m_name) || !connection.url.isEmpty();
-    m_driver->setText(driverText(connection));
+    const bool hasUrl =
+        m_connectionsInUrlMode.contains(m_connectionName) || !connection.url.isEmpty();
+    m_driverLabel->setText(driverText(connection));
     m_hostRow->setVisible(!hasUrl);
     m_hostRow->setFieldVisible(connectionKey("service"_L1), type.usesUserAsDatabase);
     m_hostRow->setFieldVisible(connectionKey("instance"_L1), type.name == "sqlserver"_L1);
@@ -91,41 +92,42 @@ void ServerRows::load(const ClusterPlan &plan)
     m_urlRow->setExplanation(type.usesUserAsDatabase
                                  ? QString()
                                  : tr("{database} is replaced by each name in the table below."));
-    m_accountRow->setVisible(!type.usesUserAsDatabase);
+    m_userRow->setVisible(!type.usesUserAsDatabase);
     m_passwordRow->setVisible(type.usesUserAsDatabase);
-    m_madeUrlRow->setVisible(!hasUrl);
-    DatabaseConnection shown = connection;
-    if (shown.host.isEmpty())
-        shown.host = tr("<host>");
-    if (type.usesUserAsDatabase && shown.service.isEmpty() && shown.sid.isEmpty())
-        shown.service = tr("<service>");
-    m_madeUrl->setText(jdbcUrl(shown, tr("<database>")));
+    m_urlPreviewRow->setVisible(!hasUrl);
+    DatabaseConnection preview = connection;
+    if (preview.host.isEmpty())
+        preview.host = tr("<host>");
+    if (type.usesUserAsDatabase && preview.service.isEmpty() && preview.sid.isEmpty())
+        preview.service = tr("<service>");
+    m_urlPreview->setText(jdbcUrl(preview, tr("<database>")));
 }
 
 void ServerRows::addServerRow()
 {
     FormRow *row = m_form.addRow();
-    row->addComboBox({.fieldKey = connectionKey("type"_L1),
-                      .objectName = u"databaseTypeBox"_s,
-                      .width = kKindWidth,
-                      .choices = [](const ClusterPlan &) { return typeTitles(); },
-                      .read =
-                          [this](const ClusterPlan &plan) {
-                              return int(connectionNamed(plan, m_name).type -
-                                         databaseTypes().data());
-                          },
-                      .write =
-                          [this](ClusterPlan &plan, int index) {
-                              changeServer(plan, m_name, databaseTypes()[std::size_t(index)]);
-                          }});
-    m_driver = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    m_driver->setObjectName(u"databaseDriverLabel"_s);
-    row->addField({}, m_driver, connectionKey("driverJar"_L1));
-    row->addIssueKey(connectionKey("driverClass"_L1), m_driver);
-    QPushButton *choose = row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
-    choose->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
-    m_driver->setFocusProxy(choose);
-    connect(choose, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
+    row->addComboBox(
+        {.fieldKey = connectionKey("type"_L1),
+         .objectName = u"databaseTypeBox"_s,
+         .width = kDatabaseTypeWidth,
+         .choices = [](const ClusterPlan &) { return typeTitles(); },
+         .read =
+             [this](const ClusterPlan &plan) {
+                 return int(connectionNamed(plan, m_connectionName).type - databaseTypes().data());
+             },
+         .write =
+             [this](ClusterPlan &plan, int index) {
+                 changeConnectionType(plan, m_connectionName, databaseTypes()[std::size_t(index)]);
+             }});
+    m_driverLabel = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
+    row->addField({}, m_driverLabel, connectionKey("driverJar"_L1));
+    row->addIssueKey(connectionKey("driverClass"_L1), m_driverLabel);
+    QPushButton *chooseButton =
+        row->addEndButton(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
+    chooseButton->setToolTip(tr("The JDBC driver (a jar file). Product packs do not include it."));
+    m_driverLabel->setFocusProxy(chooseButton);
+    connect(chooseButton, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
 }
 
 void ServerRows::addHostRow()
@@ -139,17 +141,17 @@ void ServerRows::addHostRow()
          .width = kServiceWidth,
          .read =
              [this](const ClusterPlan &plan) {
-                 const DatabaseConnection &connection = connectionNamed(plan, m_name);
+                 const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
                  return connection.sid.isEmpty() ? connection.service : u':' + connection.sid;
              },
          .write =
              [this](ClusterPlan &plan, const QString &text) {
-                 connectionNamed(plan, m_name).sid.clear();
-                 connectionNamed(plan, m_name).service = text;
+                 connectionNamed(plan, m_connectionName).sid.clear();
+                 connectionNamed(plan, m_connectionName).service = text;
              },
          .onEditingFinished =
              [this](ClusterPlan &plan) {
-                 DatabaseConnection &connection = connectionNamed(plan, m_name);
+                 DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
                  if (connection.service.startsWith(u':'))
                      connection.sid = std::exchange(connection.service, {}).sliced(1);
              }});
@@ -167,31 +169,37 @@ void ServerRows::addUrlRow()
          .placeholder = u"jdbc:mysql://db1,db2/{database}?useSSL=false"_s,
          .read =
              [this](const ClusterPlan &plan) {
-                 const DatabaseConnection &connection = connectionNamed(plan, m_name);
-                 // A URL without a host would stand in the way of typing one.
+                 const DatabaseConnection &connection = connectionNamed(plan, m_connectionName);
+                 // A generated URL without a host would hinder the user from typing a URL.
                  return connection.host.isEmpty() ? connection.url
                                                   : jdbcUrl(connection, u"{database}"_s);
              },
-         .write = [this](ClusterPlan &plan,
-                         const QString &text) { setUrl(connectionNamed(plan, m_name), text); },
+         .write =
+             [this](ClusterPlan &plan, const QString &text) {
+                 setUrl(connectionNamed(plan, m_connectionName), text);
+             },
          .onEditingFinished =
-             [this](ClusterPlan &plan) { tidyUrl(connectionNamed(plan, m_name)); }});
+             [this](ClusterPlan &plan) {
+                 clearRedundantUrl(connectionNamed(plan, m_connectionName));
+             }});
     m_urlRow->addIssueKey(connectionKey("urlOptions"_L1), url);
-    QPushButton *leave = m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
-    connect(leave, &QPushButton::clicked, this, &ServerRows::leaveUrl);
+    QPushButton *hostAndPortButton =
+        m_urlRow->addEndButton(tr("Use host and po&rt"), u"leaveUrlButton"_s);
+    connect(hostAndPortButton, &QPushButton::clicked, this, &ServerRows::useHostAndPort);
 }
 
-void ServerRows::addAccountRows()
+void ServerRows::addCredentialRows()
 {
-    m_accountRow = m_form.addRow();
-    m_accountRow->addLineEdit({connectionKey("user"_L1), u"mysqlUserEdit"_s});
-    m_passwords = {new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
-                   new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
-    m_accountRow->addField(DatabasesPage::tr("Pass&word"), m_passwords[0],
-                           connectionKey("password"_L1), kUserWidth);
-    alignLabels(m_form, {m_hostRow->fieldForKey(connectionKey("port"_L1)), m_passwords[0]});
+    m_userRow = m_form.addRow();
+    m_userRow->addLineEdit({connectionKey("user"_L1), u"mysqlUserEdit"_s});
+    m_passwordFields = {
+        new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
+        new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};
+    m_userRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[0],
+                        connectionKey("password"_L1), kUserWidth);
+    alignLabels(m_form, {m_hostRow->fieldForKey(connectionKey("port"_L1)), m_passwordFields[0]});
     m_passwordRow = m_form.addRow();
-    m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwords[1],
+    m_passwordRow->addField(DatabasesPage::tr("Pass&word"), m_passwordFields[1],
                             connectionKey("password"_L1), kNameWidth);
     m_passwordRow->addSecondaryText(u"forAllAccountsLabel"_s)->setText(tr("for all users"));
 }
@@ -199,24 +207,25 @@ void ServerRows::addAccountRows()
 void ServerRows::addRememberRow()
 {
     FormRow *row = m_form.addRow();
-    m_remember = new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
-    m_remember->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    row->addField({}, m_remember, connectionKey("remember"_L1));
+    m_rememberCheck =
+        new RememberCheck(m_session, kDatabasePasswordName, u"mysqlRememberCheck"_s, row);
+    m_rememberCheck->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    row->addField({}, m_rememberCheck, connectionKey("remember"_L1));
     QLabel *text = row->addSecondaryText(u"passwordKeptLabel"_s);
-    const auto explain = [this, text] { text->setText(m_remember->explanation()); };
-    connect(m_remember, &RememberCheck::changed, text, explain);
-    explain();
+    const auto updateExplanation = [this, text] { text->setText(m_rememberCheck->explanation()); };
+    connect(m_rememberCheck, &RememberCheck::changed, text, updateExplanation);
+    updateExplanation();
 }
 
-void ServerRows::addMadeUrlRow()
+void ServerRows::addUrlPreviewRow()
 {
-    m_madeUrlRow = m_form.addRow();
-    m_madeUrl = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
-    m_madeUrl->setObjectName(u"databaseUrlLabel"_s);
-    m_madeUrlRow->addField(tr("URL"), m_madeUrl, connectionKey("urlOptions"_L1));
-    QPushButton *edit = m_madeUrlRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);
+    m_urlPreviewRow = m_form.addRow();
+    m_urlPreview = new ElidedLabel(1, ElidedLabel::TextColour::Secondary);
+    m_urlPreview->setObjectName(u"databaseUrlLabel"_s);
+    m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionKey("urlOptions"_L1));
+    QPushButton *edit = m_urlPreviewRow->addEndButton(tr("Edit UR&L"), u"editUrlButton"_s);
     edit->setToolTip(tr("Add URL parameters, or paste a JDBC URL"));
-    m_madeUrl->setFocusProxy(edit);
+    m_urlPreview->setFocusProxy(edit);
     connect(edit, &QPushButton::clicked, this, &ServerRows::editUrl);
 }
 
@@ -224,28 +233,29 @@ void ServerRows::chooseDriverJar()
 {
     m_page.dialogs().openFile(
         tr("Choose the JDBC driver"), tr("Java archives (*.jar)"), u"jars"_s,
-        [this, name = m_name](const QString &path) {
+        [this, name = m_connectionName](const QString &path) {
             m_session.update(tr("change of the JDBC driver"), [&](ClusterPlan &plan) {
                 DatabaseConnection &connection = connectionNamed(plan, name);
-                const bool isNew = jarNamed(path).isNewConnectorJ();
+                const bool usesNewDriverClass = jarNamed(path).isNewConnectorJ();
                 connection.driverJar = path;
-                connection.driverClass = connection.type->driverClasses[isNew ? 1 : 0];
+                connection.driverClass = connection.type->driverClasses[usesNewDriverClass ? 1 : 0];
             });
         });
 }
 
 void ServerRows::editUrl()
 {
-    m_editedUrls.insert(m_name);
+    m_connectionsInUrlMode.insert(m_connectionName);
     m_page.reload();
     m_form.focusField(connectionKey("url"_L1));
 }
 
-void ServerRows::leaveUrl()
+void ServerRows::useHostAndPort()
 {
-    m_editedUrls.remove(m_name);
-    m_session.update(tr("change to host and port"),
-                     [this](ClusterPlan &plan) { connectionNamed(plan, m_name).url.clear(); });
+    m_connectionsInUrlMode.remove(m_connectionName);
+    m_session.update(tr("change to host and port"), [this](ClusterPlan &plan) {
+        connectionNamed(plan, m_connectionName).url.clear();
+    });
     m_page.reload();
     m_form.focusField(connectionKey("host"_L1));
 }

@@ -16,47 +16,49 @@ class PlanPage;
 class PlanSession;
 class RememberCheck;
 
-/// The rows of a form that describe one connection: server, host and port or a URL, account.
+/// The form rows that edit one database connection: type, host and port or JDBC URL, user and
+/// password.
 class ServerRows : public QObject {
     Q_OBJECT
 
 public:
     ServerRows(PlanPage &page, Form &form);
 
-    /// Shows the connection of that name from now on.
-    void choose(const QString &name);
-    /// Whether the rows say that in their own words.
-    static bool isShown(const Issue &issue);
-    /// After the form has loaded.
+    /// Makes the rows show and edit the connection called `name`.
+    void setConnection(const QString &name);
+    /// Returns whether the rows already display `issue`, so that the form need not repeat it.
+    static bool displaysIssue(const Issue &issue);
+    /// Updates the rows from `plan`. Call this function after Form::load().
     void load(const ClusterPlan &plan);
 
 private:
     void addServerRow();
     void addHostRow();
     void addUrlRow();
-    void addAccountRows();
+    void addCredentialRows();
     void addRememberRow();
-    void addMadeUrlRow();
+    void addUrlPreviewRow();
     void chooseDriverJar();
     void editUrl();
-    void leaveUrl();
+    void useHostAndPort();
     QString driverText(const DatabaseConnection &connection) const;
 
     PlanPage &m_page;
     Form &m_form;
     PlanSession &m_session;
-    QString m_name;
-    QSet<QString> m_editedUrls; ///< connections whose URL is shown in a field
+    QString m_connectionName;
+    QSet<QString>
+        m_connectionsInUrlMode; ///< The names of the connections that are in "Edit URL" mode.
 
-    ElidedLabel *m_driver = nullptr;
+    ElidedLabel *m_driverLabel = nullptr;
     FormRow *m_hostRow = nullptr;
     FormRow *m_urlRow = nullptr;
-    FormRow *m_accountRow = nullptr;
-    FormRow *m_passwordRow = nullptr; ///< where the accounts stand in the table
-    FormRow *m_madeUrlRow = nullptr;
-    ElidedLabel *m_madeUrl = nullptr;
-    QList<PasswordField *> m_passwords;
-    RememberCheck *m_remember = nullptr;
+    FormRow *m_userRow = nullptr;
+    FormRow *m_passwordRow = nullptr; ///< Replaces m_userRow if each database is a user (schema).
+    FormRow *m_urlPreviewRow = nullptr;
+    ElidedLabel *m_urlPreview = nullptr;
+    QList<PasswordField *> m_passwordFields;
+    RememberCheck *m_rememberCheck = nullptr;
 };
 
 } // namespace das

@@ -27,11 +27,11 @@ SqlView::SqlView(PlanSession &session, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, grid.lines(1.0 / 2), 0, 0);
     layout->setSpacing(grid.lines(1.0 / 2));
-    auto *head = newLayout<QHBoxLayout>();
+    auto *headerLayout = newLayout<QHBoxLayout>();
     connect(m_copy, &QPushButton::clicked, this, &SqlView::copy);
-    head->addWidget(m_hint, 1);
-    head->addWidget(m_copy);
-    layout->addLayout(head);
+    headerLayout->addWidget(m_hint, 1);
+    headerLayout->addWidget(m_copy);
+    layout->addLayout(headerLayout);
     m_text->setObjectName(u"databasesSqlText"_s);
     m_text->setAccessibleName(tr("SQL that creates the databases"));
     m_text->setReadOnly(true);

@@ -10,14 +10,14 @@ namespace das {
 
 class PlanSession;
 
-/// The statements that create the databases of the plan, to read and to copy.
+/// Shows the SQL statements that create the plan's databases, with a button that copies them.
 class SqlView : public QWidget {
     Q_OBJECT
 
 public:
     explicit SqlView(PlanSession &session, QWidget *parent = nullptr);
 
-    /// Makes the statements again, as it does whenever it is shown.
+    /// Regenerates the statements from the plan. The view also does this whenever it is shown.
     void load();
 
 protected:
