@@ -250,7 +250,7 @@ private slots:
         const auto findTested = [&window, &tested] {
             tested.clear();
             for (const ConnectionTest &test : ConnectionTests::of(window.driver.session()).tests())
-                if (test.isProved())
+                if (test.hasPassed())
                     tested.append(test.task.probe);
             return !tested.isEmpty() &&
                    ConnectionTests::of(window.driver.session()).counts().running == 0;

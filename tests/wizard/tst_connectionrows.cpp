@@ -48,7 +48,7 @@ ConnectionTest testOf(const ProbeTask &task, TestState state, const QList<ProbeS
 
 QString lineOf(const ConnectionRow &row)
 {
-    return QStringList{row.icon, row.word, row.title, row.text, row.duration}.join(u'|');
+    return QStringList{row.icon, row.statusText, row.title, row.text, row.duration}.join(u'|');
 }
 
 } // namespace
@@ -84,7 +84,7 @@ private slots:
         QFETCH(const QList<ProbeStatus>, statuses);
         QStringList lines;
         for (const ConnectionRow &row :
-             rowsOfChecks({testOf(mysqlTask({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
+             rowsPerCheck({testOf(mysqlTask({{u"A"_s}, {u"B"_s}, {u"C"_s}}), state, statuses)}))
             lines.append(lineOf(row));
         QTEST(lines, "rows");
     }
@@ -94,12 +94,12 @@ private slots:
         ConnectionTest test =
             testOf(mysqlTask({{u"A"_s}, {u"Connections"_s}}), TestState::Done, {Passed, Failed});
         test.reports[1].facts = {{u"advised"_s, 2200}};
-        QCOMPARE(rowsOfChecks({test})[1].fixLabel, u"Copy setting"_s);
+        QCOMPARE(rowsPerCheck({test})[1].fixLabel, u"Copy setting"_s);
         test.isStale = true;
-        for (const ConnectionRow &row : rowsOfChecks({test}) + rowsOfTargets({test}, 5)) {
+        for (const ConnectionRow &row : rowsPerCheck({test}) + rowsPerTarget({test}, 5)) {
             QCOMPARE(row.icon, u"todo"_s);
-            QCOMPARE(row.word, u"test outdated"_s);
-            QVERIFY(row.isPale);
+            QCOMPARE(row.statusText, u"test outdated"_s);
+            QVERIFY(row.isOutdated);
             QVERIFY(row.fixLabel.isEmpty());
         }
     }
@@ -109,7 +109,7 @@ private slots:
         const ProbeTask task = memberTask(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
         const auto lines = [&task](TestState state, const QList<ProbeStatus> &statuses) {
             QStringList found;
-            for (const ConnectionRow &row : rowsOfTargets({testOf(task, state, statuses)}, 9))
+            for (const ConnectionRow &row : rowsPerTarget({testOf(task, state, statuses)}, 9))
                 found.append(lineOf(row));
             return found;
         };
@@ -146,7 +146,7 @@ private slots:
             tests.append(testOf(memberTask(u"h%1"_s.arg(i), {{u"A"_s}}), TestState::Done,
                                 {i < failing ? Failed : Passed}));
         QStringList texts;
-        for (const ConnectionRow &row : rowsOfTargets(tests, 4))
+        for (const ConnectionRow &row : rowsPerTarget(tests, 4))
             texts.append(row.text);
         QTEST(texts, "texts");
     }
@@ -169,9 +169,9 @@ private slots:
         ConnectionTest test = testOf(mysqlTask({{u"Databases"_s}}), TestState::Done, {Failed});
         test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},
                                  {u"notCreatable"_s, QJsonArray{u"b"_s}}};
-        QCOMPARE(rowsOfChecks({test})[0].databases, QStringList{u"a"_s});
+        QCOMPARE(rowsPerCheck({test})[0].databases, QStringList{u"a"_s});
         test.reports[0].facts[u"notCreatable"_s] = QJsonArray{u"a"_s, u"b"_s};
-        QVERIFY(rowsOfChecks({test})[0].fixLabel.isEmpty());
+        QVERIFY(rowsPerCheck({test})[0].fixLabel.isEmpty());
     }
 };
 

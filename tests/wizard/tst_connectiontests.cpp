@@ -73,7 +73,7 @@ private slots:
     {
         Scene scene;
         QCOMPARE(scene.counts().targets, 3);
-        QCOMPARE(scene.counts().notProved, 3);
+        QCOMPARE(scene.counts().notPassed, 3);
         QCOMPARE(scene.counts().failed, 0);
         QVERIFY(!scene.counts().testedAt.isValid());
         QVERIFY(scene.tests().reports().isEmpty());
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(reports[0].title, u"Server"_s);
         QCOMPARE(reports[1].title, u"Sign-in"_s);
         QCOMPARE(reports[3].target, u"zk2:2181"_s);
-        QCOMPARE(scene.counts().notProved, 0);
+        QCOMPARE(scene.counts().notPassed, 0);
         QVERIFY(scene.counts().testedAt.isValid());
     }
 
@@ -111,8 +111,8 @@ private slots:
     {
         Scene scene;
         scene.test({u"zookeeper"_s});
-        QCOMPARE(scene.counts({u"zookeeper"_s}).notProved, 0);
-        QCOMPARE(scene.counts({u"databases"_s}).notProved, 1);
+        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassed, 0);
+        QCOMPARE(scene.counts({u"databases"_s}).notPassed, 1);
     }
 
     void what_a_test_says_counts_data()
@@ -132,7 +132,7 @@ private slots:
         scene.signIn = status;
         scene.readScript();
         scene.test({u"databases"_s});
-        QTEST(scene.counts({u"databases"_s}).notProved, "notProved");
+        QTEST(scene.counts({u"databases"_s}).notPassed, "notProved");
         QTEST(scene.counts({u"databases"_s}).failed, "failed");
         QTEST(scene.counts({u"databases"_s}).warned, "warned");
     }
@@ -170,7 +170,7 @@ private slots:
         QTEST(scene.counts({u"zookeeper"_s}).isStale, "zookeeper");
         const int expected = (scene.counts({u"databases"_s}).isStale ? 1 : 0) +
                              (scene.counts({u"zookeeper"_s}).isStale ? 2 : 0);
-        QCOMPARE(scene.counts().notProved, expected);
+        QCOMPARE(scene.counts().notPassed, expected);
     }
 
     void undo_makes_a_test_hold_again()
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(scene.tests().tests({u"databases"_s}).first().reports.size(), 2);
         scene.session.undoStack().undo();
         QVERIFY(!scene.counts().isStale);
-        QCOMPARE(scene.counts().notProved, 0);
+        QCOMPARE(scene.counts().notPassed, 0);
     }
 
     void a_host_name_counts_once_it_is_wrong()
@@ -194,9 +194,9 @@ private slots:
                 scriptedTask(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
                              {{u"Name"_s, ProbeStatus::Failed}})};
         });
-        QCOMPARE(scene.counts().notProved, 0);
+        QCOMPARE(scene.counts().notPassed, 0);
         scene.test();
-        QCOMPARE(scene.counts().notProved, 1);
+        QCOMPARE(scene.counts().notPassed, 1);
     }
 
     void every_test_has_tasks_of_its_own()
@@ -221,7 +221,7 @@ private slots:
         scene.session.update(u"change"_s,
                              [](ClusterPlan &p) { p.eventStore.zookeeperQuorum.clear(); });
         QTRY_COMPARE(scene.counts().targets, 1);
-        QCOMPARE(scene.counts().notProved, 0);
+        QCOMPARE(scene.counts().notPassed, 0);
     }
 
     void another_plan_is_not_tested()
@@ -230,7 +230,7 @@ private slots:
         scene.test();
         scene.session.start(scene.session.plan());
         QVERIFY(!scene.counts().testedAt.isValid());
-        QCOMPARE(scene.counts().notProved, 3);
+        QCOMPARE(scene.counts().notPassed, 3);
     }
 
     void without_its_password_a_probe_is_not_started()
@@ -239,9 +239,9 @@ private slots:
         scene.session.setSecrets({});
         QCOMPARE(scene.tests().missingPasswords(), QStringList{u"mysql.password"_s});
         scene.test();
-        QCOMPARE(scene.counts({u"databases"_s}).notProved, 1);
+        QCOMPARE(scene.counts({u"databases"_s}).notPassed, 1);
         QVERIFY(!scene.counts({u"databases"_s}).testedAt.isValid());
-        QCOMPARE(scene.counts({u"zookeeper"_s}).notProved, 0);
+        QCOMPARE(scene.counts({u"zookeeper"_s}).notPassed, 0);
     }
 
     void stop_keeps_what_was_found()
@@ -255,7 +255,7 @@ private slots:
         const ConnectionTest test = scene.tests().tests({u"databases"_s}).first();
         QVERIFY(test.state == TestState::Stopped);
         QCOMPARE(test.reports.size(), 1);
-        QVERIFY(!test.isProved());
+        QVERIFY(!test.hasPassed());
     }
 
     void start_leaves_alone_what_runs_and_begins_anew_what_has_changed()

@@ -43,7 +43,7 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, const ConnectionPanelSetu
     layout->addLayout(line);
     layout->addWidget(m_results);
     connect(m_button, &QPushButton::clicked, this, &ConnectionPanel::startOrStop);
-    connect(m_results, &ConnectionResults::fixRequested, this, &ConnectionPanel::fix);
+    connect(m_results, &ConnectionResults::fixRequested, this, &ConnectionPanel::applyFix);
     connect(&m_tests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
     connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::refresh);
     refresh();
@@ -62,15 +62,15 @@ void ConnectionPanel::addTo(Form &form)
 
 void ConnectionPanel::start()
 {
-    const ConnectionCounts before = counts();
-    if (before.targets == 0 || before.running > 0)
+    const ConnectionCounts currentCounts = counts();
+    if (currentCounts.targets == 0 || currentCounts.running > 0)
         return;
     m_note.clear();
     const QStringList missing = m_tests.missingPasswords(m_setup.probes);
-    m_wantsPassword = !missing.isEmpty();
-    if (m_wantsPassword) {
+    m_needsPassword = !missing.isEmpty();
+    if (m_needsPassword) {
         refresh();
-        emit passwordWanted(passwordKey(missing.first()));
+        emit passwordRequired(passwordKey(missing.first()));
         return;
     }
     m_tests.start(m_setup.probes);
@@ -95,28 +95,29 @@ void ConnectionPanel::startOrStop()
 void ConnectionPanel::refresh()
 {
     const QList<ConnectionTest> tests = m_tests.tests(m_setup.probes);
-    const ConnectionCounts now = counts();
-    const bool isRunning = now.running > 0;
+    const ConnectionCounts currentCounts = counts();
+    const bool isRunning = currentCounts.running > 0;
     if (isRunning || m_tests.missingPasswords(m_setup.probes).isEmpty())
-        m_wantsPassword = false;
+        m_needsPassword = false;
     if (isRunning)
         m_note.clear();
     m_button->setIcon(icon(isRunning ? u"close"_s : u"plug"_s));
-    m_button->setText(isRunning                ? tr("Sto&p test")
-                      : now.testedAt.isValid() ? tr("Test aga&in")
-                                               : tr("Test connect&ion"));
-    m_button->setEnabled(now.targets > 0);
-    m_status->setText(statusText(now));
+    m_button->setText(isRunning                          ? tr("Sto&p test")
+                      : currentCounts.testedAt.isValid() ? tr("Test aga&in")
+                                                         : tr("Test connect&ion"));
+    m_button->setEnabled(currentCounts.targets > 0);
+    m_status->setText(statusText(currentCounts));
     m_status->setAccessibleName(m_status->text());
-    const QList<ConnectionRow> rows = m_setup.makeRows     ? m_setup.makeRows(tests)
-                                      : m_setup.isByTarget ? rowsOfTargets(tests, kMaxTargetRows)
-                                                           : rowsOfChecks(tests);
+    const QList<ConnectionRow> rows = m_setup.makeRows ? m_setup.makeRows(tests)
+                                      : m_setup.isGroupedByTarget
+                                          ? rowsPerTarget(tests, kMaxTargetRows)
+                                          : rowsPerCheck(tests);
     m_results->setRows(rows);
     m_results->setVisible(!rows.isEmpty());
     const bool hasEnded = std::exchange(m_wasRunning, isRunning) && !isRunning;
     if (!hasEnded)
         return;
-    announceEnd(now);
+    announceEnd(currentCounts);
     emit ended();
 }
 
@@ -124,18 +125,18 @@ QString ConnectionPanel::statusText(const ConnectionCounts &counts) const
 {
     if (counts.targets == 0)
         return tr("Nothing to test");
-    if (m_wantsPassword)
+    if (m_needsPassword)
         return tr("Enter the password to test the connection.");
     if (!m_note.isEmpty())
         return m_note;
     qsizetype done = 0;
-    qsizetype all = 0;
+    qsizetype total = 0;
     for (const ConnectionTest &test : m_tests.tests(m_setup.probes)) {
-        all += m_setup.isByTarget ? 1 : test.task.checks.size();
-        done +=
-            m_setup.isByTarget ? (test.state == TestState::Running ? 0 : 1) : test.reports.size();
+        total += m_setup.isGroupedByTarget ? 1 : test.task.checks.size();
+        done += m_setup.isGroupedByTarget ? (test.state == TestState::Running ? 0 : 1)
+                                          : test.reports.size();
     }
-    const QString text = progressText(counts, done, all, m_setup.untouched);
+    const QString text = progressText(counts, done, total, m_setup.noChangesNote);
     return text.isEmpty() ? tr("Not tested") : text;
 }
 
@@ -149,7 +150,7 @@ void ConnectionPanel::announceEnd(const ConnectionCounts &counts)
     announce(*m_status, m_status->accessibleName());
 }
 
-void ConnectionPanel::fix(const ConnectionRow &row)
+void ConnectionPanel::applyFix(const ConnectionRow &row)
 {
     if (!row.databases.isEmpty()) {
         emit createRequested(row.databases);

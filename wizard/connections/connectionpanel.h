@@ -12,17 +12,19 @@ class ConnectionResults;
 class Form;
 class SecondaryLabel;
 
-/// What a page tests, and how it tells.
+/// Configures which connection tests a ConnectionPanel runs and how it shows their results.
 struct ConnectionPanelSetup {
 
-    QStringList probes;      ///< names: "hbase"
-    bool isByTarget = false; ///< rows and progress are of targets, not of their checks
-    QString untouched;       ///< "Nothing on the server was changed."
-    /// The rows of the panel, in place of the usual ones.
+    QStringList probes; ///< The names of the probes to run, such as "hbase".
+    /// Whether the rows and the progress count tested servers instead of individual checks.
+    bool isGroupedByTarget = false;
+    /// The sentence that ends the status line after a test, such as "Nothing was changed."
+    QString noChangesNote;
+    /// An optional function that builds the result rows instead of the default layout.
     std::function<QList<ConnectionRow>(const QList<ConnectionTest> &)> makeRows = {};
 };
 
-/// "Test connection" with a line that says where the test stands, and below it what was found.
+/// Shows the "Test connection" button, a status line and the results of the connection tests.
 class ConnectionPanel : public QWidget {
     Q_OBJECT
 
@@ -30,12 +32,13 @@ public:
     ConnectionPanel(PlanSession &session, const ConnectionPanelSetup &setup,
                     QWidget *parent = nullptr);
 
-    /// Adds the panel to the form, which scrolls to it when a test begins, and again when it ends
-    /// unless one is working elsewhere by then.
+    /// Adds the panel to `form`. The form scrolls to the panel when a test starts, and again when
+    /// the test ends if the panel still has the keyboard focus.
     void addTo(Form &form);
-    /// Tests, unless a test runs already or a password is missing; that is asked for instead.
+    /// Starts the tests unless they are running. If a password is missing, emits
+    /// passwordRequired() instead.
     void start();
-    /// Says it in the line beside the button until the next test begins.
+    /// Shows `note` in the status line until the next test starts.
     void showNote(const QString &note);
     ConnectionCounts counts() const { return m_tests.counts(m_setup.probes); }
     QPushButton *button() const { return m_button; }
@@ -43,8 +46,10 @@ public:
 signals:
     void started();
     void ended();
-    /// The key of the field to fill in first: "deploymentSync/password".
-    void passwordWanted(const QString &where);
+    /// Emitted when a test cannot start without a password. `fieldKey` identifies the password
+    /// field, such as "deploymentSync/password".
+    void passwordRequired(const QString &fieldKey);
+    /// Emitted when the user clicks the button that creates the missing `databases`.
     void createRequested(const QStringList &databases);
 
 private:
@@ -52,15 +57,15 @@ private:
     void refresh();
     QString statusText(const ConnectionCounts &counts) const;
     void announceEnd(const ConnectionCounts &counts);
-    void fix(const ConnectionRow &row);
+    void applyFix(const ConnectionRow &row);
 
     ConnectionTests &m_tests;
     ConnectionPanelSetup m_setup;
     QPushButton *m_button;
     SecondaryLabel *m_status;
     ConnectionResults *m_results;
-    QString m_note; ///< what was done last, until something else happens
-    bool m_wantsPassword = false;
+    QString m_note; ///< A temporary message that replaces the test status; see showNote().
+    bool m_needsPassword = false;
     bool m_wasRunning = false;
 };
 

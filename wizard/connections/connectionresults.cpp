@@ -14,12 +14,13 @@ namespace {
 
 enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn, DurationColumn };
 
-constexpr int kLinesOfRow = 2; ///< what was found, what to do
+constexpr int kGridLinesPerResult =
+    2; ///< Each result takes one grid line for its text and one for its hint.
 
-QString spoken(const ConnectionRow &row)
+QString accessibleRowText(const ConnectionRow &row)
 {
     return ConnectionResults::tr("%1, %2: %3", "title, word, what was found")
-        .arg(row.title, row.word, row.text);
+        .arg(row.title, row.statusText, row.text);
 }
 
 } // namespace
@@ -49,13 +50,13 @@ void ConnectionResults::setRows(const QList<ConnectionRow> &rows)
 void ConnectionResults::addRow()
 {
     const Grid grid(this);
-    const auto at = static_cast<int>(m_widgets.size()) * kLinesOfRow;
+    const auto gridRow = static_cast<int>(m_widgets.size()) * kGridLinesPerResult;
     RowWidgets row{new QWidget,        new StateIcon,   new SecondaryLabel, new SecondaryLabel,
                    new SecondaryLabel, new QPushButton, new SecondaryLabel};
     const int gap = grid.lines(1.0 / 6);
-    auto *placeLayout = new QVBoxLayout(row.place);
-    placeLayout->setContentsMargins(0, gap, 0, gap);
-    placeLayout->addWidget(row.icon);
+    auto *iconLayout = new QVBoxLayout(row.iconContainer);
+    iconLayout->setContentsMargins(0, gap, 0, gap);
+    iconLayout->addWidget(row.icon);
     row.title->setFont(scaledFont(font(), 1, QFont::DemiBold));
     row.title->setContentsMargins(directionalMargins(0, gap, grid.lines(1), gap));
     for (SecondaryLabel *line : {row.title, row.duration})
@@ -64,16 +65,16 @@ void ConnectionResults::addRow()
     row.hint->setContentsMargins(0, 0, 0, gap);
     row.duration->setFont(scaledFont(font(), 0.9));
     row.duration->setContentsMargins(directionalMargins(grid.lines(1.0 / 2), gap, 0, gap));
-    row.fix->setAutoDefault(false);
-    row.fix->setObjectName(u"connectionFix%1"_s.arg(m_widgets.size()));
-    m_grid->addWidget(row.place, at, IconColumn, Qt::AlignTop);
-    m_grid->addWidget(row.title, at, TitleColumn, Qt::AlignTop);
-    m_grid->addWidget(row.text, at, TextColumn, Qt::AlignTop);
-    m_grid->addWidget(row.hint, at + 1, TextColumn, Qt::AlignTop);
-    m_grid->addWidget(row.fix, at, FixColumn, kLinesOfRow, 1, Qt::AlignVCenter);
-    m_grid->addWidget(row.duration, at, DurationColumn, Qt::AlignTop | Qt::AlignTrailing);
+    row.fixButton->setAutoDefault(false);
+    row.fixButton->setObjectName(u"connectionFix%1"_s.arg(m_widgets.size()));
+    m_grid->addWidget(row.iconContainer, gridRow, IconColumn, Qt::AlignTop);
+    m_grid->addWidget(row.title, gridRow, TitleColumn, Qt::AlignTop);
+    m_grid->addWidget(row.text, gridRow, TextColumn, Qt::AlignTop);
+    m_grid->addWidget(row.hint, gridRow + 1, TextColumn, Qt::AlignTop);
+    m_grid->addWidget(row.fixButton, gridRow, FixColumn, kGridLinesPerResult, 1, Qt::AlignVCenter);
+    m_grid->addWidget(row.duration, gridRow, DurationColumn, Qt::AlignTop | Qt::AlignTrailing);
     const qsizetype index = m_widgets.size();
-    connect(row.fix, &QPushButton::clicked, this,
+    connect(row.fixButton, &QPushButton::clicked, this,
             [this, index] { emit fixRequested(m_rows.value(index)); });
     m_widgets.append(row);
 }
@@ -81,10 +82,11 @@ void ConnectionResults::addRow()
 void ConnectionResults::removeRow()
 {
     const RowWidgets row = m_widgets.takeLast();
-    const QList<QWidget *> widgets{row.place, row.title, row.text, row.hint, row.fix, row.duration};
+    const QList<QWidget *> widgets{row.iconContainer, row.title,     row.text,
+                                   row.hint,          row.fixButton, row.duration};
     for (QWidget *widget : widgets) {
         widget->hide();
-        widget->deleteLater(); // a button may be in the middle of its click
+        widget->deleteLater(); // The fix button may still be handling its own click.
         m_grid->removeWidget(widget);
     }
 }
@@ -92,20 +94,20 @@ void ConnectionResults::removeRow()
 void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &row)
 {
     widgets.icon->setIcon(row.icon);
-    widgets.icon->setToolTip(row.word);
-    widgets.icon->setAccessibleName(row.word);
+    widgets.icon->setToolTip(row.statusText);
+    widgets.icon->setAccessibleName(row.statusText);
     widgets.title->setText(row.title);
     widgets.text->setText(row.text);
     widgets.text->setToolTip(row.toolTip);
-    widgets.text->setAccessibleName(spoken(row));
+    widgets.text->setAccessibleName(accessibleRowText(row));
     widgets.text->setAccessibleDescription(row.hint);
     widgets.hint->setText(row.hint);
     widgets.hint->setVisible(!row.hint.isEmpty());
-    widgets.fix->setText(row.fixLabel);
-    widgets.fix->setVisible(!row.fixLabel.isEmpty());
+    widgets.fixButton->setText(row.fixLabel);
+    widgets.fixButton->setVisible(!row.fixLabel.isEmpty());
     widgets.duration->setText(row.duration);
     for (SecondaryLabel *text : {widgets.title, widgets.text})
-        text->setSecondary(row.isPale);
+        text->setSecondary(row.isOutdated);
 }
 
 } // namespace das

@@ -11,8 +11,8 @@ namespace das {
 class SecondaryLabel;
 class StateIcon;
 
-/// What a test found, row by row: icon, what was asked, what was found and what to do about it, a
-/// button that does it, and the time it took.
+/// Shows connection test results in a grid. Each row has a status icon, a title, the result, a
+/// hint, an optional fix button and the duration.
 class ConnectionResults : public Panel {
     Q_OBJECT
 
@@ -22,16 +22,17 @@ public:
     void setRows(const QList<ConnectionRow> &rows);
 
 signals:
+    /// Emitted when the user clicks the fix button of `row`.
     void fixRequested(const das::ConnectionRow &row);
 
 private:
     struct RowWidgets {
-        QWidget *place; ///< of the icon
+        QWidget *iconContainer; ///< The container that gives the icon its margins.
         StateIcon *icon;
         SecondaryLabel *title;
         SecondaryLabel *text;
         SecondaryLabel *hint;
-        QPushButton *fix;
+        QPushButton *fixButton;
         SecondaryLabel *duration;
     };
 

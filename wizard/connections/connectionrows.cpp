@@ -13,48 +13,49 @@ namespace das {
 
 namespace {
 
-/// What a row's icon is, and the word for it.
-void setLook(ConnectionRow &row, const QString &icon, const QString &word)
+/// Sets the row's icon and status text. An outdated row shows "test outdated" instead.
+void setStatusIcon(ConnectionRow &row, const QString &icon, const QString &statusText)
 {
-    row.icon = row.isPale ? u"todo"_s : icon;
-    row.word = row.isPale ? Text::tr("test outdated") : word;
+    row.icon = row.isOutdated ? u"todo"_s : icon;
+    row.statusText = row.isOutdated ? Text::tr("test outdated") : statusText;
 }
 
 void setStatus(ConnectionRow &row, ProbeStatus status)
 {
     switch (status) {
     case ProbeStatus::Passed:
-        return setLook(row, u"ok"_s, Text::tr("passed", "a test"));
+        return setStatusIcon(row, u"ok"_s, Text::tr("passed", "a test"));
     case ProbeStatus::Warned:
-        return setLook(row, u"warning"_s, Text::tr("warned"));
+        return setStatusIcon(row, u"warning"_s, Text::tr("warned"));
     case ProbeStatus::Failed:
-        return setLook(row, u"error"_s, Text::tr("failed"));
+        return setStatusIcon(row, u"error"_s, Text::tr("failed"));
     case ProbeStatus::Skipped:
         break;
     }
-    setLook(row, u"skipped"_s, Text::tr("skipped"));
+    setStatusIcon(row, u"skipped"_s, Text::tr("skipped"));
 }
 
-/// A check without a report: it is being made, waits, or was given up.
-void setPending(ConnectionRow &row, TestState state, bool isNext)
+/// Fills in the row of a check without a report: the check is running, waiting or stopped.
+void setPending(ConnectionRow &row, TestState state, bool isCurrentCheck)
 {
     if (state != TestState::Running) {
         row.text = Text::tr("not tested: stopped");
         return setStatus(row, ProbeStatus::Skipped);
     }
-    row.icon = isNext ? u"running"_s : u"todo"_s;
-    row.text = isNext ? Text::tr("testing") : Text::tr("waiting");
-    row.word = row.text;
+    row.icon = isCurrentCheck ? u"running"_s : u"todo"_s;
+    row.text = isCurrentCheck ? Text::tr("testing") : Text::tr("waiting");
+    row.statusText = row.text;
 }
 
 void setFix(ConnectionRow &row, const ProbeReport &report)
 {
-    if (row.isPale || report.status == ProbeStatus::Passed)
+    if (row.isOutdated || report.status == ProbeStatus::Passed)
         return;
     if (report.probe == kDatabaseProbe && report.check == "databases"_L1) {
-        row.databases = namesIn(report, u"missing"_s);
-        const QStringList locked = namesIn(report, u"notCreatable"_s);
-        row.databases.removeIf([&locked](const QString &name) { return locked.contains(name); });
+        row.databases = stringListFact(report, u"missing"_s);
+        const QStringList notCreatable = stringListFact(report, u"notCreatable"_s);
+        row.databases.removeIf(
+            [&notCreatable](const QString &name) { return notCreatable.contains(name); });
     }
     const int connections =
         report.check == "connections"_L1 ? report.facts.value(u"advised"_s).toInt() : 0;
@@ -67,10 +68,12 @@ void setFix(ConnectionRow &row, const ProbeReport &report)
     }
 }
 
-ConnectionRow rowOf(const ProbeReport &report, bool isPale)
+ConnectionRow rowForReport(const ProbeReport &report, bool isOutdated)
 {
-    ConnectionRow row{
-        .title = report.title, .text = report.summary, .hint = report.hint, .isPale = isPale};
+    ConnectionRow row{.title = report.title,
+                      .text = report.summary,
+                      .hint = report.hint,
+                      .isOutdated = isOutdated};
     row.duration =
         report.status == ProbeStatus::Skipped ? QString() : durationText(report.duration);
     setStatus(row, report.status);
@@ -78,7 +81,7 @@ ConnectionRow rowOf(const ProbeReport &report, bool isPale)
     return row;
 }
 
-std::chrono::milliseconds timeOf(const ConnectionTest &test)
+std::chrono::milliseconds totalCheckDuration(const ConnectionTest &test)
 {
     std::chrono::milliseconds time{};
     for (const ProbeReport &report : test.reports)
@@ -86,7 +89,7 @@ std::chrono::milliseconds timeOf(const ConnectionTest &test)
     return time;
 }
 
-QString everythingIn(const ConnectionTest &test)
+QString allCheckResults(const ConnectionTest &test)
 {
     QStringList lines;
     for (const ProbeReport &report : test.reports)
@@ -94,24 +97,24 @@ QString everythingIn(const ConnectionTest &test)
     return lines.join(u'\n');
 }
 
-/// The target in front, unless the text names it.
-QString withTarget(const ConnectionTest &test, const QString &found)
+/// Prefixes `summary` with the name of the test's target, unless the summary contains that name.
+QString prefixWithTarget(const ConnectionTest &test, const QString &summary)
 {
-    if (found.isEmpty() || found.contains(test.task.target))
-        return found.isEmpty() ? test.task.target : found;
-    return test.task.target + u": "_s + found;
+    if (summary.isEmpty() || summary.contains(test.task.target))
+        return summary.isEmpty() ? test.task.target : summary;
+    return test.task.target + u": "_s + summary;
 }
 
-/// One row for a target of which nothing is wrong, or of which nothing is known yet.
-ConnectionRow rowOfTarget(const ConnectionTest &test)
+/// Returns the single row for a target that has no warnings or failures so far.
+ConnectionRow overviewRowForTarget(const ConnectionTest &test)
 {
     ConnectionRow row{.title = probeTitle(test.task.probe),
-                      .toolTip = everythingIn(test),
-                      .isPale = test.isStale};
-    QStringList found;
+                      .toolTip = allCheckResults(test),
+                      .isOutdated = test.isStale};
+    QStringList summaries;
     for (const ProbeReport &report : test.reports) {
-        if (report.status == ProbeStatus::Passed && !found.contains(report.summary))
-            found.append(report.summary);
+        if (report.status == ProbeStatus::Passed && !summaries.contains(report.summary))
+            summaries.append(report.summary);
     }
     if (test.state != TestState::Done) {
         setPending(row, test.state, true);
@@ -119,105 +122,109 @@ ConnectionRow rowOfTarget(const ConnectionTest &test)
         return row;
     }
     setStatus(row, worstStatus(test.reports));
-    if (found.isEmpty() && !test.reports.isEmpty())
-        found.append(test.reports.first().summary);
-    row.text = withTarget(test, found.join("; "_L1));
-    row.duration = durationText(timeOf(test));
+    if (summaries.isEmpty() && !test.reports.isEmpty())
+        summaries.append(test.reports.first().summary);
+    row.text = prefixWithTarget(test, summaries.join("; "_L1));
+    row.duration = durationText(totalCheckDuration(test));
     return row;
 }
 
-QList<ConnectionRow> rowsOfTarget(const ConnectionTest &test)
+QList<ConnectionRow> rowsForTarget(const ConnectionTest &test)
 {
     QList<ConnectionRow> rows;
     for (const ProbeReport &report : test.reports) {
         if (report.status != ProbeStatus::Failed && report.status != ProbeStatus::Warned)
             continue;
-        ConnectionRow row = rowOf(report, test.isStale);
+        ConnectionRow row = rowForReport(report, test.isStale);
         row.title = probeTitle(report.probe);
-        row.text = withTarget(test, report.summary);
-        row.toolTip = everythingIn(test);
+        row.text = prefixWithTarget(test, report.summary);
+        row.toolTip = allCheckResults(test);
         rows.append(row);
     }
-    return rows.isEmpty() ? QList<ConnectionRow>{rowOfTarget(test)} : rows;
+    return rows.isEmpty() ? QList<ConnectionRow>{overviewRowForTarget(test)} : rows;
 }
 
-/// So many rows that look like this one.
-ConnectionRow rowOfRest(const ConnectionRow &like, const QString &words)
+/// Returns a row with `text` that replaces several rows with the same status as `example`.
+ConnectionRow summaryRow(const ConnectionRow &example, const QString &text)
 {
-    return {.icon = like.icon,
-            .word = like.word,
-            .title = like.title,
-            .text = words,
-            .isPale = like.isPale};
+    return {.icon = example.icon,
+            .statusText = example.statusText,
+            .title = example.title,
+            .text = text,
+            .isOutdated = example.isOutdated};
 }
 
-bool isQuiet(const ConnectionRow &row)
+bool isWithoutProblem(const ConnectionRow &row)
 {
     return row.icon == "ok"_L1 || row.icon == "todo"_L1 || row.icon == "running"_L1;
 }
 
-/// One row for each kind of quiet rows: "188 passed".
-QList<ConnectionRow> counted(const QList<ConnectionRow> &quiet)
+/// Returns one summary row for each status among `rows`, such as "188 passed".
+QList<ConnectionRow> summarizeByStatus(const QList<ConnectionRow> &rows)
 {
-    QList<ConnectionRow> kinds;
-    for (const ConnectionRow &row : quiet) {
-        if (std::ranges::find(kinds, row.icon, &ConnectionRow::icon) != kinds.end())
+    QList<ConnectionRow> summaries;
+    for (const ConnectionRow &row : rows) {
+        if (std::ranges::find(summaries, row.icon, &ConnectionRow::icon) != summaries.end())
             continue;
-        const auto count = std::ranges::count(quiet, row.icon, &ConnectionRow::icon);
-        kinds.append(rowOfRest(row, Text::tr("%1 %2").arg(QString::number(count), row.word)));
+        const auto count = std::ranges::count(rows, row.icon, &ConnectionRow::icon);
+        summaries.append(
+            summaryRow(row, Text::tr("%1 %2").arg(QString::number(count), row.statusText)));
     }
-    return kinds;
+    return summaries;
 }
 
-/// What is wrong first; what does not fit becomes a number.
-QList<ConnectionRow> shortened(QList<ConnectionRow> rows, qsizetype most)
+/// Limits the list to `maxRows` rows. Problems come first, and summary rows count the other rows.
+QList<ConnectionRow> limitRows(QList<ConnectionRow> rows, qsizetype maxRows)
 {
-    if (rows.size() <= most)
+    if (rows.size() <= maxRows)
         return rows;
     std::stable_partition(rows.begin(), rows.end(),
-                          [](const ConnectionRow &row) { return !isQuiet(row); });
-    const qsizetype loud = std::distance(rows.begin(), std::ranges::find_if(rows, isQuiet));
-    const QList<ConnectionRow> ends = counted(rows.sliced(loud));
-    const qsizetype room = most - ends.size();
-    const qsizetype shown = loud <= room ? loud : std::max<qsizetype>(1, room - 1);
-    QList<ConnectionRow> kept = rows.first(shown);
-    if (shown < loud)
-        kept.append(rowOfRest(rows[shown], Text::tr("%1 similar").arg(loud - shown)));
-    return kept + ends;
+                          [](const ConnectionRow &row) { return !isWithoutProblem(row); });
+    const qsizetype problemCount =
+        std::distance(rows.begin(), std::ranges::find_if(rows, isWithoutProblem));
+    const QList<ConnectionRow> summaries = summarizeByStatus(rows.sliced(problemCount));
+    const qsizetype availableRows = maxRows - summaries.size();
+    const qsizetype shownCount =
+        problemCount <= availableRows ? problemCount : std::max<qsizetype>(1, availableRows - 1);
+    QList<ConnectionRow> shownRows = rows.first(shownCount);
+    if (shownCount < problemCount)
+        shownRows.append(
+            summaryRow(rows[shownCount], Text::tr("%1 similar").arg(problemCount - shownCount)));
+    return shownRows + summaries;
 }
 
 } // namespace
 
-QList<ConnectionRow> rowsOfChecks(const QList<ConnectionTest> &tests)
+QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests)
 {
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         if (test.state == TestState::Untested)
             continue;
-        bool isNext = true;
+        bool isCurrentCheck = true;
         for (const ProbeCheck &check : test.task.checks) {
             const auto report = std::ranges::find(test.reports, check.id, &ProbeReport::check);
             if (report != test.reports.end()) {
-                rows.append(rowOf(*report, test.isStale));
+                rows.append(rowForReport(*report, test.isStale));
                 continue;
             }
             ConnectionRow row{.title = check.title,
-                              .isPale = test.isStale && test.state != TestState::Running};
-            setPending(row, test.state, std::exchange(isNext, false));
+                              .isOutdated = test.isStale && test.state != TestState::Running};
+            setPending(row, test.state, std::exchange(isCurrentCheck, false));
             rows.append(row);
         }
     }
     return rows;
 }
 
-QList<ConnectionRow> rowsOfTargets(const QList<ConnectionTest> &tests, qsizetype most)
+QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype maxRows)
 {
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         if (test.state != TestState::Untested)
-            rows.append(rowsOfTarget(test));
+            rows.append(rowsForTarget(test));
     }
-    return shortened(rows, most);
+    return limitRows(rows, maxRows);
 }
 
 QString durationText(std::chrono::milliseconds time)
@@ -231,12 +238,12 @@ QString durationText(std::chrono::milliseconds time)
 
 QString probeTitle(const QString &probe)
 {
-    const QList<Probe> &known = probeCatalog();
-    const auto found = std::ranges::find(known, probe, &Probe::name);
-    return found == known.end() ? probe : found->title;
+    const QList<Probe> &allProbes = probeCatalog();
+    const auto found = std::ranges::find(allProbes, probe, &Probe::name);
+    return found == allProbes.end() ? probe : found->title;
 }
 
-QStringList namesIn(const ProbeReport &report, const QString &fact)
+QStringList stringListFact(const ProbeReport &report, const QString &fact)
 {
     return report.facts.value(fact).toVariant().toStringList();
 }

@@ -4,37 +4,39 @@
 
 namespace das {
 
-/// One row of a panel of results.
+/// The contents of one row in the list of connection test results.
 struct ConnectionRow {
-    QString icon = {}; ///< of resources/icons
-    QString word = {}; ///< what the icon says: "passed"
+    QString icon = {};       ///< The name of an icon in resources/icons.
+    QString statusText = {}; ///< The meaning of the icon in words, such as "passed".
     QString title = {};
-    QString text = {};          ///< what was found
-    QString hint = {};          ///< what to do; empty if nothing
-    QString duration = {};      ///< empty while it is not known
-    QString toolTip = {};       ///< everything that was found, where the text is less
-    QString fixLabel = {};      ///< of the button that does something about it; empty: none
-    QStringList databases = {}; ///< what that button creates
-    QString setting = {};       ///< or what it copies
-    bool isPale = false;
+    QString text = {};          ///< The result of the test.
+    QString hint = {};          ///< Advice for the user; may be empty.
+    QString duration = {};      ///< The formatted duration of the test; empty if unknown.
+    QString toolTip = {};       ///< The results of all checks, if the row summarizes a target.
+    QString fixLabel = {};      ///< The text of the fix button; empty if the row has no button.
+    QStringList databases = {}; ///< The databases that the fix button creates.
+    QString setting = {};       ///< The server setting that the fix button copies to the clipboard.
+    bool isOutdated = false;    ///< Whether the tested settings have changed since the test.
 
     bool operator==(const ConnectionRow &) const = default;
 };
 
-/// A row for each check of each target.
-QList<ConnectionRow> rowsOfChecks(const QList<ConnectionTest> &tests);
+/// Returns one row for each check of each target. Untested targets have no rows.
+QList<ConnectionRow> rowsPerCheck(const QList<ConnectionTest> &tests);
 
-/// A row for each target: what it said, or a row for each thing that is wrong with it. Of more than
-/// `most` rows, the proved targets and what is left of the others are counted in one row each.
-QList<ConnectionRow> rowsOfTargets(const QList<ConnectionTest> &tests, qsizetype most);
+/// Returns one row for each tested target, or one row for each of its warnings and failures.
+///
+/// If there would be more than `maxRows` rows, the problems come first, and summary rows such as
+/// "188 passed" replace the remaining rows.
+QList<ConnectionRow> rowsPerTarget(const QList<ConnectionTest> &tests, qsizetype maxRows);
 
-/// "38 ms" or "3.0 s".
+/// Formats a duration for display, such as "38 ms" or "3.0 s".
 QString durationText(std::chrono::milliseconds time);
 
-/// The names that a report's facts list under `fact`.
-QStringList namesIn(const ProbeReport &report, const QString &fact);
+/// Returns the string list that `report` stores under the key `fact`, or an empty list.
+QStringList stringListFact(const ProbeReport &report, const QString &fact);
 
-/// The name of a probe for people: "ZooKeeper".
+/// Returns the display name of a probe, such as "ZooKeeper". Returns `probe` if it is unknown.
 QString probeTitle(const QString &probe);
 
 } // namespace das

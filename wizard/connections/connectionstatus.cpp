@@ -12,10 +12,10 @@ QString passwordTitles(const ClusterPlan &plan, const QStringList &names)
 {
     QStringList titles;
     for (const QString &name : names) {
-        const auto isItsOwn = [&](const DatabaseConnection &connection) {
+        const auto usesPassword = [&](const DatabaseConnection &connection) {
             return passwordName(plan, connection) == name;
         };
-        const auto connection = std::ranges::find_if(plan.connections, isItsOwn);
+        const auto connection = std::ranges::find_if(plan.connections, usesPassword);
         titles.append(name == kSvnPasswordName               ? u"Subversion"_s
                       : connection == plan.connections.end() ? name
                                                              : QString(connection->type->title));
@@ -29,11 +29,11 @@ QString failedTestsText(int count)
     return Text::tr("%n connections failed", nullptr, count);
 }
 
-StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts)
+StepStatus withFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
 {
-    if (own.state != StepState::Complete && own.state != StepState::NotVisited)
-        return own;
-    StepStatus status = own;
+    if (pageStatus.state != StepState::Complete && pageStatus.state != StepState::NotVisited)
+        return pageStatus;
+    StepStatus status = pageStatus;
     status.warnings += counts.warned;
     if (counts.failed > 0) {
         status.summary = failedTestsText(counts.failed);
@@ -42,26 +42,27 @@ StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts
     return status;
 }
 
-StepStatus withOpenTests(const StepStatus &own, const ConnectionCounts &counts)
+StepStatus withPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts)
 {
-    const StepStatus untested{Text::tr("%n connections not tested", nullptr, counts.notProved),
+    const StepStatus untested{Text::tr("%n connections not tested", nullptr, counts.notPassed),
                               StepState::NotVisited};
-    return withFailedTests(counts.notProved > 0 ? untested : own, counts);
+    return withFailedTests(counts.notPassed > 0 ? untested : pageStatus, counts);
 }
 
-QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype all,
-                     const QString &untouched)
+QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype total,
+                     const QString &noChangesNote)
 {
     if (counts.running > 0)
-        return Text::tr("Testing %1 of %2. You can keep working.").arg(done).arg(all);
+        return Text::tr("Testing %1 of %2. You can keep working.").arg(done).arg(total);
     if (!counts.testedAt.isValid())
         return {};
     const QString time = QLocale().toString(counts.testedAt.time(), u"HH:mm"_s);
     if (counts.isStale)
         return Text::tr("Changed since the test at %1").arg(time);
     if (counts.stopped > 0)
-        return Text::tr("Stopped at %1. %2").arg(time, untouched);
-    return Text::tr("Tested at %1 in %2. %3").arg(time, durationText(counts.took), untouched);
+        return Text::tr("Stopped at %1. %2").arg(time, noChangesNote);
+    return Text::tr("Tested at %1 in %2. %3")
+        .arg(time, durationText(counts.duration), noChangesNote);
 }
 
 } // namespace das

@@ -5,23 +5,25 @@
 
 namespace das {
 
-/// What the passwords of these names (plan/secrets.h) are for: "PostgreSQL, Subversion".
+/// Returns the services that need the passwords `names` (see plan/secrets.h), as a text such as
+/// "PostgreSQL, Subversion".
 QString passwordTitles(const ClusterPlan &plan, const QStringList &names);
 
-/// "1 connection failed".
+/// Returns a text such as "1 connection failed".
 QString failedTestsText(int count);
 
-/// The status of the page on which connections are entered: a test that failed makes it a warning,
-/// one that was not made does not.
-StepStatus withFailedTests(const StepStatus &own, const ConnectionCounts &counts);
+/// Returns `pageStatus`, changed to a warning if a connection test failed. Untested connections
+/// have no effect. Only the states Complete and NotVisited are changed.
+StepStatus withFailedTests(const StepStatus &pageStatus, const ConnectionCounts &counts);
 
-/// The same, but a ring until all were tested.
-StepStatus withOpenTests(const StepStatus &own, const ConnectionCounts &counts);
+/// Works like withFailedTests(), but starts from the state NotVisited until all tests have passed.
+StepStatus withPendingTests(const StepStatus &pageStatus, const ConnectionCounts &counts);
 
-/// What a line beside the button says: "Testing, 2 of 4. You can go on working." Never tested:
-/// empty. `done` of `all`: what counts as a step of the test. `untouched` ends the sentence:
-/// "Nothing was written."
-QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype all,
-                     const QString &untouched);
+/// Returns the status line of a connection test, such as "Testing 2 of 4. You can keep working."
+///
+/// `done` and `total` count checks or targets. `noChangesNote`, such as "Nothing was changed.", is
+/// appended after the test has ended. Returns an empty string if no test has run.
+QString progressText(const ConnectionCounts &counts, qsizetype done, qsizetype total,
+                     const QString &noChangesNote);
 
 } // namespace das

@@ -12,12 +12,12 @@ namespace das {
 
 namespace {
 
-/// Reports come in bursts; nobody reads faster.
-constexpr auto kNoticeInterval = 100ms;
-/// Tasks are made when typing pauses: those of a thousand nodes take their time.
+/// The minimum time between changed() signals for reports, which arrive in bursts.
+constexpr auto kChangedSignalInterval = 100ms;
+/// The typing pause after which the tasks are rebuilt. Rebuilding is slow for a thousand nodes.
 constexpr auto kTaskDelay = 300ms;
 
-void addTo(ConnectionCounts &counts, const ConnectionTest &test, bool isStale)
+void addToCounts(ConnectionCounts &counts, const ConnectionTest &test, bool isStale)
 {
     ++counts.targets;
     counts.isStale = counts.isStale || isStale;
@@ -27,18 +27,18 @@ void addTo(ConnectionCounts &counts, const ConnectionTest &test, bool isStale)
         ++counts.stopped;
     const ProbeStatus worst = worstStatus(test.reports);
     const bool hasFailed = worst == ProbeStatus::Failed && !isStale;
-    // A name is no connection: it only counts where it is wrong.
-    if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.isProved())
-        ++counts.notProved;
+    // A host name lookup is not a connection, so the lookup counts only if it failed.
+    if (test.task.probe == "hosts"_L1 ? hasFailed : isStale || !test.hasPassed())
+        ++counts.notPassed;
     if (worst == ProbeStatus::Failed)
         ++counts.failed;
-    else if (!isStale && worst == ProbeStatus::Warned && test.isProved())
+    else if (!isStale && worst == ProbeStatus::Warned && test.hasPassed())
         ++counts.warned;
 }
 
 } // namespace
 
-bool ConnectionTest::isProved() const
+bool ConnectionTest::hasPassed() const
 {
     if (state != TestState::Done || isStale)
         return false;
@@ -56,7 +56,7 @@ void ConnectionTests::Run::cancel()
 {
     for (const auto &watcher : watchers)
         watcher->future().cancel();
-    watchers.clear(); // what still comes is not wanted
+    watchers.clear(); // Deleting the watchers discards results that arrive later.
 }
 
 ConnectionTests &ConnectionTests::of(PlanSession &session)
@@ -68,55 +68,55 @@ ConnectionTests &ConnectionTests::of(PlanSession &session)
 ConnectionTests::ConnectionTests(PlanSession &session)
     : QObject(&session),
       m_session(session),
-      m_source([](const ProbeInput &input) { return probeTasks(input); })
+      m_taskSource([](const ProbeInput &input) { return probeTasks(input); })
 {
-    m_notice.setSingleShot(true);
-    m_notice.setInterval(kNoticeInterval);
-    connect(&m_notice, &QTimer::timeout, this, &ConnectionTests::changed);
+    m_changedSignalTimer.setSingleShot(true);
+    m_changedSignalTimer.setInterval(kChangedSignalInterval);
+    connect(&m_changedSignalTimer, &QTimer::timeout, this, &ConnectionTests::changed);
     m_taskDelay.setSingleShot(true);
     m_taskDelay.setInterval(kTaskDelay);
-    const auto renew = [this] {
-        outdate();
+    const auto refreshTasks = [this] {
+        invalidateTasks();
         emit changed();
     };
-    connect(&m_taskDelay, &QTimer::timeout, this, renew);
+    connect(&m_taskDelay, &QTimer::timeout, this, refreshTasks);
     connect(&session, &PlanSession::planChanged, &m_taskDelay, qOverload<>(&QTimer::start));
-    connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::forgetAll);
-    connect(&session, &PlanSession::secretsChanged, this, renew);
+    connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::discardAllRuns);
+    connect(&session, &PlanSession::secretsChanged, this, refreshTasks);
 }
 
 void ConnectionTests::setTaskSource(const TaskSource &source)
 {
-    m_source = source;
-    forgetAll();
+    m_taskSource = source;
+    discardAllRuns();
     emit changed();
 }
 
 QList<ConnectionTest> ConnectionTests::tests(const QStringList &probes) const
 {
-    QList<ConnectionTest> all;
-    for (const QString &probe : chosen(probes)) {
+    QList<ConnectionTest> allTests;
+    for (const QString &probe : selectedProbes(probes)) {
         const bool isStale = isOutdated(probe);
-        for (ConnectionTest test : newestOf(probe)) {
+        for (ConnectionTest test : latestTests(probe)) {
             test.isStale = isStale;
-            all.append(test);
+            allTests.append(test);
         }
     }
-    return all;
+    return allTests;
 }
 
 ConnectionCounts ConnectionTests::counts(const QStringList &probes) const
 {
     ConnectionCounts counts;
-    for (const QString &probe : chosen(probes)) {
+    for (const QString &probe : selectedProbes(probes)) {
         const bool isStale = isOutdated(probe);
-        const QList<ConnectionTest> newest = newestOf(probe);
-        for (const ConnectionTest &test : newest)
-            addTo(counts, test, isStale);
+        const QList<ConnectionTest> latest = latestTests(probe);
+        for (const ConnectionTest &test : latest)
+            addToCounts(counts, test, isStale);
         const auto run = m_runs.find(probe);
         if (run == m_runs.end() || !run->second.endedAt.isValid())
             continue;
-        counts.took = std::max(counts.took, run->second.took);
+        counts.duration = std::max(counts.duration, run->second.duration);
         if (!counts.testedAt.isValid() || counts.testedAt < run->second.endedAt)
             counts.testedAt = run->second.endedAt;
     }
@@ -130,9 +130,9 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probes) const
         if (test.isStale)
             continue;
         for (const ProbeReport &report : test.reports) {
-            const bool isTrouble =
+            const bool isProblem =
                 report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
-            if (isTrouble || test.state == TestState::Done)
+            if (isProblem || test.state == TestState::Done)
                 reports.append(report);
         }
     }
@@ -142,7 +142,7 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probes) const
 QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
 {
     QStringList missing;
-    for (const QString &probe : chosen(probes)) {
+    for (const QString &probe : selectedProbes(probes)) {
         if (const QString key = missingPassword(probe, input()); !key.isEmpty())
             missing.append(key);
     }
@@ -151,12 +151,12 @@ QStringList ConnectionTests::missingPasswords(const QStringList &probes) const
 
 void ConnectionTests::start(const QStringList &probes)
 {
-    outdate(); // tasks may remember what they met: each test has its own
-    for (const QString &probe : chosen(probes)) {
+    invalidateTasks(); // Tasks can keep state from an earlier test, so each test gets new tasks.
+    for (const QString &probe : selectedProbes(probes)) {
         const auto run = m_runs.find(probe);
-        const bool isUnderWay = run != m_runs.end() && run->second.isRunning() &&
-                                run->second.scope == probeScope(probe, input());
-        if (!isUnderWay && missingPassword(probe, input()).isEmpty())
+        const bool isAlreadyRunning = run != m_runs.end() && run->second.isRunning() &&
+                                      run->second.scope == probeScope(probe, input());
+        if (!isAlreadyRunning && missingPassword(probe, input()).isEmpty())
             startProbe(probe);
     }
     emit changed();
@@ -164,7 +164,7 @@ void ConnectionTests::start(const QStringList &probes)
 
 void ConnectionTests::stop(const QStringList &probes)
 {
-    for (const QString &probe : chosen(probes)) {
+    for (const QString &probe : selectedProbes(probes)) {
         const auto found = m_runs.find(probe);
         if (found == m_runs.end())
             continue;
@@ -176,18 +176,18 @@ void ConnectionTests::stop(const QStringList &probes)
     emit changed();
 }
 
-void ConnectionTests::outdate()
+void ConnectionTests::invalidateTasks()
 {
     m_taskDelay.stop();
     m_tasksAreCurrent = false;
 }
 
-void ConnectionTests::forgetAll()
+void ConnectionTests::discardAllRuns()
 {
     for (auto &[probe, run] : m_runs)
         run.cancel();
     m_runs.clear();
-    outdate();
+    invalidateTasks();
 }
 
 ProbeInput ConnectionTests::input() const
@@ -195,39 +195,39 @@ ProbeInput ConnectionTests::input() const
     return {m_session.plan(), m_session.profile(), m_session.secrets()};
 }
 
-const QMap<QString, QList<ConnectionTest>> &ConnectionTests::untested() const
+const QMap<QString, QList<ConnectionTest>> &ConnectionTests::untestedTargets() const
 {
     if (!m_tasksAreCurrent) {
-        m_untested.clear();
-        m_order.clear();
-        for (const ProbeTask &task : m_source(input())) {
-            if (!m_order.contains(task.probe))
-                m_order.append(task.probe);
-            m_untested[task.probe].append({task, TestState::Untested, false, {}});
+        m_untestedTargets.clear();
+        m_probeOrder.clear();
+        for (const ProbeTask &task : m_taskSource(input())) {
+            if (!m_probeOrder.contains(task.probe))
+                m_probeOrder.append(task.probe);
+            m_untestedTargets[task.probe].append({task, TestState::Untested, false, {}});
         }
         m_tasksAreCurrent = true;
     }
-    return m_untested;
+    return m_untestedTargets;
 }
 
-QList<ConnectionTest> ConnectionTests::newestOf(const QString &probe) const
+QList<ConnectionTest> ConnectionTests::latestTests(const QString &probe) const
 {
     const auto run = m_runs.find(probe);
-    return run == m_runs.end() ? untested().value(probe) : run->second.tests;
+    return run == m_runs.end() ? untestedTargets().value(probe) : run->second.tests;
 }
 
-/// Whether the probe was tested with other values than those of the plan now.
+/// Returns whether the settings that `probe` uses have changed since its latest test.
 bool ConnectionTests::isOutdated(const QString &probe) const
 {
     const auto run = m_runs.find(probe);
     return run != m_runs.end() && run->second.scope != probeScope(probe, input());
 }
 
-/// Those of the probes that have something to test in this plan.
-QStringList ConnectionTests::chosen(const QStringList &probes) const
+/// Returns the names in `probes` that have targets in the plan. An empty list selects all probes.
+QStringList ConnectionTests::selectedProbes(const QStringList &probes) const
 {
-    untested();
-    QStringList names = m_order;
+    untestedTargets();
+    QStringList names = m_probeOrder;
     if (!probes.isEmpty())
         names.removeIf([&probes](const QString &name) { return !probes.contains(name); });
     return names;
@@ -240,15 +240,15 @@ void ConnectionTests::startProbe(const QString &probe)
     run = {};
     run.scope = probeScope(probe, input());
     run.clock.start();
-    run.tests = untested().value(probe);
+    run.tests = untestedTargets().value(probe);
     for (ConnectionTest &test : run.tests)
         test.state = TestState::Running;
     for (qsizetype i = 0; i < run.tests.size(); ++i)
-        follow(probe, i, m_runner.start(run.tests[i].task));
+        watchTest(probe, i, m_runner.start(run.tests[i].task));
 }
 
-void ConnectionTests::follow(const QString &probe, qsizetype index,
-                             const QFuture<ProbeReport> &future)
+void ConnectionTests::watchTest(const QString &probe, qsizetype index,
+                                const QFuture<ProbeReport> &future)
 {
     Run &run = m_runs[probe];
     run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
@@ -256,20 +256,21 @@ void ConnectionTests::follow(const QString &probe, qsizetype index,
     connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
             [this, watcher, probe, index](int result) {
                 m_runs[probe].tests[index].reports.append(watcher->resultAt(result));
-                notice();
+                scheduleChangedSignal();
             });
     connect(watcher, &QFutureWatcherBase::finished, this, [this, probe, index] {
         endTest(probe, index, TestState::Done);
-        notice();
+        scheduleChangedSignal();
     });
     watcher->setFuture(future);
 }
 
-/// A timer that runs is left alone: restarted with each report it would never end.
-void ConnectionTests::notice()
+/// Schedules the changed() signal. A running timer is not restarted, because a steady stream of
+/// reports would then delay the signal forever.
+void ConnectionTests::scheduleChangedSignal()
 {
-    if (!m_notice.isActive())
-        m_notice.start();
+    if (!m_changedSignalTimer.isActive())
+        m_changedSignalTimer.start();
 }
 
 void ConnectionTests::endTest(const QString &probe, qsizetype index, TestState state)
@@ -280,7 +281,7 @@ void ConnectionTests::endTest(const QString &probe, qsizetype index, TestState s
     run.tests[index].state = state;
     if (run.isRunning())
         return;
-    run.took = std::chrono::milliseconds(run.clock.elapsed());
+    run.duration = std::chrono::milliseconds(run.clock.elapsed());
     run.endedAt = QDateTime::currentDateTime();
 }
 

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Runs the connection tests (probes) for the wizard and keeps their results. The pages show the
+/// results through ConnectionPanel; the Topology page and the main window also use them.
+
 #include "probe/proberunner.h"
 #include "probe/probescope.h"
 
@@ -21,99 +25,110 @@ class PlanSession;
 
 enum class TestState : quint8 { Untested, Running, Stopped, Done };
 
-/// A target of the plan, and what its newest test said.
+/// A target of a connection test, such as one server, and the results of its latest test.
 struct ConnectionTest {
     ProbeTask task;
     TestState state = TestState::Untested;
-    bool isStale = false;       ///< what the test was made from has changed since
-    QList<ProbeReport> reports; ///< in the order of the checks; of a running test, those so far
+    bool isStale = false; ///< Whether the tested settings have changed since the test.
+    /// The reports in the order of the checks. The list is incomplete while the test is running.
+    QList<ProbeReport> reports;
 
-    /// Whether the newest test holds and nothing in it failed.
-    bool isProved() const;
+    /// Returns whether the test has finished, is up to date and passed, possibly with warnings.
+    bool hasPassed() const;
 };
 
-/// Where the tests of some probes stand, in numbers of targets.
+/// Counts the targets of a set of probes by the state of their connection tests.
 struct ConnectionCounts {
     int targets = 0;
-    int notProved = 0; ///< never tested, failed, stopped, or changed since; of host names: failed
-    int failed = 0;    ///< by their newest test: a change since proves nothing
-    int warned = 0;    ///< proved, but worth a look
+    /// The number of targets that are untested, running, failed, stopped or stale. A host name
+    /// lookup counts only if it failed.
+    int notPassed = 0;
+    int failed = 0; ///< The number of targets whose latest test failed, even if that test is stale.
+    int warned = 0; ///< The number of targets that passed with warnings.
     int running = 0;
     int stopped = 0;
-    bool isStale = false;             ///< one of them at least
-    QDateTime testedAt;               ///< the end of the newest test; invalid: there is none
-    std::chrono::milliseconds took{}; ///< of the longest test
+    bool isStale = false; ///< Whether the settings of any target have changed since its test.
+    QDateTime testedAt;   ///< The time when the latest test ended; invalid if no test has ended.
+    std::chrono::milliseconds duration{}; ///< The duration of the longest test.
 };
 
-/// The connection tests of a session: what there is to test in its plan, what is being tested, and
-/// what was found. Tests run in threads of their own, one for each target; none is ever waited for.
-/// The probes are known by their names ("hbase"); no names stand for all of them.
+/// Runs the connection tests for the plan of a session and keeps their results.
+///
+/// Each target is tested in a worker thread, and no function waits for a test. The `probes`
+/// parameters select probes by name, such as "hbase". An empty list selects all probes.
 class ConnectionTests : public QObject {
     Q_OBJECT
 
 public:
     using TaskSource = std::function<QList<ProbeTask>(const ProbeInput &)>;
 
-    /// The one of this session, which owns it.
+    /// Returns the instance for `session`, creating it on first use. The session owns the instance.
     static ConnectionTests &of(PlanSession &session);
-    /// In place of the tasks of the catalog.
+    /// Replaces the probe catalog as the source of the tasks and discards all results. Tests use
+    /// this function to supply scripted tasks.
     void setTaskSource(const TaskSource &source);
 
-    /// The targets of the plan (a moment ago, while it is being typed in), with what is known of
-    /// them. While the newest test of a probe is stale, these are still the targets of that test.
+    /// Returns the targets of the plan with their latest results.
+    ///
+    /// While the user is typing, the list may lag behind the plan. If the latest test of a probe is
+    /// stale, the list still contains the targets of that test.
     QList<ConnectionTest> tests(const QStringList &probes = {}) const;
     ConnectionCounts counts(const QStringList &probes = {}) const;
-    /// Every report that still holds; of a test that is not over only what is wrong, since the rest
-    /// proves nothing yet.
+    /// Returns all reports that are not stale. An unfinished test contributes only its warnings and
+    /// failures, because its passed checks do not yet prove that the connection works.
     QList<ProbeReport> reports(const QStringList &probes = {}) const;
-    /// The names of the passwords (plan/secrets.h) for want of which start() would leave out
-    /// targets.
+    /// Returns the names of the missing passwords (see plan/secrets.h) that would make start() skip
+    /// a probe.
     QStringList missingPasswords(const QStringList &probes = {}) const;
 
-    /// Tests every target, but for those that run already and those whose password is missing.
+    /// Tests all targets, except for probes that are already running with the current settings and
+    /// probes whose password is missing.
     void start(const QStringList &probes = {});
-    /// Ends the tests at once; what was found so far stays.
+    /// Stops the tests immediately and keeps the results received so far.
     void stop(const QStringList &probes = {});
 
 signals:
-    /// Something was found, began or ended. Comes a few times in a second at most.
+    /// Emitted when a test starts, ends or reports a result, or when the targets may have changed.
+    /// Results that arrive in quick succession are combined into one signal.
     void changed();
 
 private:
-    /// The newest test of a probe.
+    /// The latest test run of one probe, covering all of the probe's targets.
     struct Run {
         ProbeScope scope;
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
         QElapsedTimer clock;
         QDateTime endedAt;
-        std::chrono::milliseconds took{};
+        std::chrono::milliseconds duration{};
 
         bool isRunning() const;
         void cancel();
     };
 
     explicit ConnectionTests(PlanSession &session);
-    void outdate();
-    void forgetAll();
+    void invalidateTasks();
+    void discardAllRuns();
     ProbeInput input() const;
-    const QMap<QString, QList<ConnectionTest>> &untested() const;
-    QList<ConnectionTest> newestOf(const QString &probe) const;
+    const QMap<QString, QList<ConnectionTest>> &untestedTargets() const;
+    QList<ConnectionTest> latestTests(const QString &probe) const;
     bool isOutdated(const QString &probe) const;
-    QStringList chosen(const QStringList &probes) const;
+    QStringList selectedProbes(const QStringList &probes) const;
     void startProbe(const QString &probe);
-    void follow(const QString &probe, qsizetype index, const QFuture<ProbeReport> &future);
-    void notice();
+    void watchTest(const QString &probe, qsizetype index, const QFuture<ProbeReport> &future);
+    void scheduleChangedSignal();
     void endTest(const QString &probe, qsizetype index, TestState state);
 
     PlanSession &m_session;
-    TaskSource m_source;
-    mutable QMap<QString, QList<ConnectionTest>> m_untested; ///< of the plan, once typing paused
-    mutable QStringList m_order; ///< the probes in the order of their tasks
+    TaskSource m_taskSource;
+    /// The cached targets of the plan, keyed by probe name. The cache is rebuilt when typing
+    /// pauses.
+    mutable QMap<QString, QList<ConnectionTest>> m_untestedTargets;
+    mutable QStringList m_probeOrder; ///< The probe names in the order of their tasks.
     mutable bool m_tasksAreCurrent = false;
-    QTimer m_notice;
+    QTimer m_changedSignalTimer;
     QTimer m_taskDelay;
-    ProbeRunner m_runner; ///< ends what still runs when it is destroyed
+    ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
     std::map<QString, Run> m_runs;
 };
 

@@ -60,7 +60,7 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
     const auto test = std::ranges::find_if(tests, isCurrentResult);
     if (test == tests.end())
         return u"todo"_s;
-    return test->isProved() ? u"ok"_s : u"warning"_s;
+    return test->hasPassed() ? u"ok"_s : u"warning"_s;
 }
 
 } // namespace
@@ -201,7 +201,7 @@ void DatabasesPage::addConnectionTest()
 {
     m_connectionTestPanel =
         addConnectionPanel({.probes = {kDatabaseProbe},
-                            .untouched = tr("The test changes nothing."),
+                            .noChangesNote = tr("The test changes nothing."),
                             .makeRows = [this](const QList<ConnectionTest> &tests) {
                                 return databaseRows(tests, plan());
                             }});

@@ -80,8 +80,8 @@ StateText databaseState(const QList<ConnectionTest> &tests, const DatabaseConnec
             return {u"running"_s, Text::tr("testing")};
         if (report == nullptr)
             continue; // Another host of the same connection may have a report.
-        const QStringList missing = namesIn(*report, kMissingDatabasesFact);
-        const QStringList notCreatable = namesIn(*report, u"notCreatable"_s);
+        const QStringList missing = stringListFact(*report, kMissingDatabasesFact);
+        const QStringList notCreatable = stringListFact(*report, u"notCreatable"_s);
         const auto count = static_cast<int>(std::ranges::count_if(
             names, [&missing](const QString &name) { return missing.contains(name); }));
         const bool isNotCreatable = std::ranges::any_of(
@@ -104,8 +104,8 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
         const ProbeReport *report = test.isStale ? nullptr : databasesReport(test);
         if (report == nullptr)
             continue;
-        const QStringList notCreatable = namesIn(*report, u"notCreatable"_s);
-        for (const QString &name : namesIn(*report, kMissingDatabasesFact)) {
+        const QStringList notCreatable = stringListFact(*report, u"notCreatable"_s);
+        for (const QString &name : stringListFact(*report, kMissingDatabasesFact)) {
             if (!notCreatable.contains(name) && !names.contains(name))
                 names.append(name);
         }
@@ -116,12 +116,12 @@ QStringList databasesToCreate(const QList<ConnectionTest> &tests)
 QList<ConnectionRow> databaseRows(const QList<ConnectionTest> &tests, const ClusterPlan &plan)
 {
     if (tests.size() == 1)
-        return rowsOfChecks({withoutHiddenChecks(tests.first())});
+        return rowsPerCheck({withoutHiddenChecks(tests.first())});
     const ClusterPlan testedPlan = withConnectionsForUrls(plan);
     QList<ConnectionRow> rows;
     for (const ConnectionTest &test : tests) {
         const QString name = test.task.where.section(u'/', 1, 1);
-        for (ConnectionRow row : rowsOfTargets({withoutHiddenChecks(test)}, tests.size())) {
+        for (ConnectionRow row : rowsPerTarget({withoutHiddenChecks(test)}, tests.size())) {
             row.title = connectionTitle(connectionNamed(testedPlan, name));
             rows.append(row);
         }

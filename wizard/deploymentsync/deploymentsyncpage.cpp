@@ -48,7 +48,7 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     addJarRow();
     addCommitterRow();
     m_connectionTestPanel =
-        addConnectionPanel({.probes = {u"svn"_s}, .untouched = tr("Nothing was committed.")});
+        addConnectionPanel({.probes = {u"svn"_s}, .noChangesNote = tr("Nothing was committed.")});
     m_svnWidgets.append(m_connectionTestPanel);
     m_form->addWidget(newIssueStrip({kSyncKindKey}, u"syncFindings"_s));
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.

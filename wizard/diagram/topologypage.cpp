@@ -77,9 +77,9 @@ TopologyPage::TopologyPage(PlanSession &session)
 StepStatus TopologyPage::status() const
 {
     const auto nodes = static_cast<int>(plan().nodes.size());
-    return withOpenTests({.summary = tr("%n nodes", nullptr, nodes) + u", "_s +
-                                     tr("%n services", nullptr, serviceCount())},
-                         m_tests.counts());
+    return withPendingTests({.summary = tr("%n nodes", nullptr, nodes) + u", "_s +
+                                        tr("%n services", nullptr, serviceCount())},
+                            m_tests.counts());
 }
 
 int TopologyPage::serviceCount() const
@@ -139,9 +139,9 @@ QString TopologyPage::testsText(const ConnectionCounts &counts) const
 {
     QString text = progressText(counts, counts.targets - counts.running, counts.targets,
                                 tr("Nothing was changed."));
-    if (const int services = serviceCount(); text.isEmpty() && counts.notProved > services)
+    if (const int services = serviceCount(); text.isEmpty() && counts.notPassed > services)
         return tr("%1 to %2")
-            .arg(tr("%n connections", nullptr, counts.notProved),
+            .arg(tr("%n connections", nullptr, counts.notPassed),
                  tr("%n services", nullptr, services));
     const QString left = passwordTitles(plan(), m_tests.missingPasswords());
     if (counts.running == 0 && counts.testedAt.isValid() && !left.isEmpty())

@@ -44,8 +44,8 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_form->addWidget(m_hostsPanel);
     m_form->addWidget(m_issues);
     m_connectionTestPanel = addConnectionPanel({.probes = {u"zookeeper"_s, u"hbase"_s, u"hdfs"_s},
-                                                .isByTarget = true,
-                                                .untouched = tr("Nothing was changed.")});
+                                                .isGroupedByTarget = true,
+                                                .noChangesNote = tr("Nothing was changed.")});
     m_form->addWidget(new QWidget, 1); // This spacer keeps the choice cards from stretching.
 }
 

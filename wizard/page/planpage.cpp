@@ -133,7 +133,7 @@ Form *PlanPage::addForm(QVBoxLayout *layout)
 ConnectionPanel *PlanPage::addConnectionPanel(const ConnectionPanelSetup &setup)
 {
     m_connectionPanel = new ConnectionPanel(m_session, setup);
-    connect(m_connectionPanel, &ConnectionPanel::passwordWanted, this, &PlanPage::focusField);
+    connect(m_connectionPanel, &ConnectionPanel::passwordRequired, this, &PlanPage::focusField);
     if (m_form == nullptr) {
         m_body->addWidget(m_connectionPanel);
     } else {
