@@ -73,7 +73,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"vaulted"_s)));
     }
 
-    void rollout_without_ansible_says_how_to_install_it()
+    void rollout_without_ansible_explains_how_to_install_it()
     {
         const QByteArray before = qgetenv("PATH");
         qputenv("PATH", path(u"none"_s).toUtf8());
@@ -83,7 +83,7 @@ private slots:
         QVERIFY2(missing.err.contains("apt install ansible-core"), missing.err.constData());
     }
 
-    void wrong_calls_touch_nothing()
+    void invalid_calls_write_nothing()
     {
         test::samplePlanWithHomes(m_folder.path()); // names no pack that is there
         const CliRun noPack = runVerb(

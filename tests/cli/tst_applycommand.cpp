@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(backupsOf(u"receiver1"_s).size(), 1);
     }
 
-    void one_node_leaves_the_others_alone()
+    void node_option_leaves_the_other_nodes_unchanged()
     {
         QCOMPARE(runVerb({u"apply"_s, planFile(), u"--node"_s, u"indexer2"_s}).exitCode,
                  int(ExitDone));
@@ -72,7 +72,7 @@ private slots:
                  QString());
     }
 
-    void one_home_that_is_not_there_keeps_all_from_being_written()
+    void one_missing_home_prevents_writing_any_home()
     {
         QVERIFY(QDir(home(u"dashboard"_s)).removeRecursively());
         const CliRun run = apply();
@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
     }
 
-    void restore_gives_the_bytes_modes_and_times_from_before()
+    void restore_recovers_bytes_modes_and_times()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         const CliRun run = restore({});
@@ -103,7 +103,7 @@ private slots:
         QVERIFY(again.err.contains("Nothing to restore"));
     }
 
-    void restore_refuses_what_was_edited_since_unless_forced()
+    void restore_refuses_edited_files_unless_forced()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         const QString carbon = home(u"analyzer1"_s) + u"/repository/conf/carbon.xml"_s;
@@ -124,7 +124,7 @@ private slots:
         QCOMPARE(readFile(kept).value_or(QByteArray()), edited);
     }
 
-    void a_changed_plan_gives_what_it_gives_fresh_homes()
+    void changed_plan_gives_the_same_result_as_on_fresh_homes()
     {
         const QByteArray first = readFile(planFile()).value();
         m_plan.deploymentSync.kind = SyncKind::None;
@@ -149,7 +149,7 @@ private slots:
         QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
     }
 
-    void an_edit_by_hand_outlasts_all_later_deployments()
+    void manual_edit_survives_later_deployments()
     {
         const QString file = home(u"receiver1"_s) + u"/repository/conf/axis2/axis2.xml"_s;
         QCOMPARE(apply().exitCode, int(ExitDone));
@@ -163,7 +163,7 @@ private slots:
         }
     }
 
-    void a_home_that_differs_from_those_around_it_is_its_own_base()
+    void each_home_is_changed_based_on_its_own_files()
     {
         const QString axis2 = u"/repository/conf/axis2/axis2.xml"_s;
         const QString edited = home(u"indexer2"_s) + axis2;
@@ -215,7 +215,7 @@ private slots:
         QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(homes())), plain), QString());
     }
 
-    void a_damaged_copy_in_one_home_keeps_all_from_being_restored()
+    void damaged_backup_in_one_home_prevents_restoring_any_home()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         const test::Tree before = test::treeOf(homes());
@@ -266,7 +266,7 @@ private slots:
                      .contains("secret"));
     }
 
-    void owner_and_group_stay()
+    void owner_and_group_are_preserved()
     {
         if (::geteuid() != 0)
             QSKIP("only root can give files away");
@@ -281,7 +281,7 @@ private slots:
         QCOMPARE(status.st_gid, 1235U);
     }
 
-    void backups_that_were_restored_go_when_asked()
+    void restored_backups_are_removed_on_request()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         QCOMPARE(restore({}).exitCode, int(ExitDone));
@@ -293,7 +293,7 @@ private slots:
         QCOMPARE(restore({}).exitCode, int(ExitDone)); // the way back is still there
     }
 
-    void files_with_passwords_are_closed_to_others_until_restore()
+    void files_with_passwords_are_private_until_restore()
     {
         const auto modeOf = [this](const QString &path) {
             struct stat status {};
@@ -321,7 +321,7 @@ private slots:
         QCOMPARE(modeOf(strict), 0400U);
     }
 
-    void a_home_that_another_run_is_writing_is_said_so()
+    void home_locked_by_another_run_is_refused()
     {
         const QString lock = home(u"indexer1"_s) + u"/das-setup-backup/lock"_s;
         QVERIFY(QDir().mkpath(lock));
@@ -334,7 +334,7 @@ private slots:
         QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
     }
 
-    void a_running_server_must_be_confirmed()
+    void running_server_needs_confirmation()
     {
         const test::StandInServer server(home(u"analyzer2"_s));
         m_stock = test::treeOf(homes());
@@ -348,7 +348,7 @@ private slots:
         QCOMPARE(apply().exitCode, int(ExitDone));
     }
 
-    void sides_tell_what_was_written_from_what_was_edited_since()
+    void diff_sides_separate_deployed_changes_from_later_edits()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         const CliRun untouched = runVerb({u"diff"_s, planFile(), u"--sides"_s});
@@ -382,7 +382,7 @@ private slots:
         QVERIFY2(!diffs.contains(u"wso2.qa.das.domain"_s), qPrintable(diffs));
     }
 
-    void a_bundle_s_rollback_script_undoes_an_apply()
+    void rollback_script_of_a_bundle_undoes_an_apply()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
         m_plan.source = home(u"dashboard"_s);

@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(after.out, QByteArray());
     }
 
-    void passwords_stand_in_the_files_that_need_them_only()
+    void passwords_appear_only_in_the_files_that_need_them()
     {
         const CliRun run = runVerb({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitDone));
@@ -165,7 +165,7 @@ private slots:
         QVERIFY(!(diff.out + diff.err).contains("-secret"));
     }
 
-    void stock_trees_give_bundles_with_only_named_entries_data()
+    void stock_trees_give_bundles_with_a_manifest_data()
     {
         QTest::addColumn<QString>("tree");
         for (const QString &tree : test::stockTrees()) {
@@ -176,7 +176,7 @@ private slots:
             QTest::newRow("none") << QString();
     }
 
-    void stock_trees_give_bundles_with_only_named_entries()
+    void stock_trees_give_bundles_with_a_manifest()
     {
         DAS_NEEDS_STOCK();
         QFETCH(QString, tree);
@@ -199,7 +199,7 @@ private slots:
         }
     }
 
-    void whatever_is_wrong_leaves_nothing_behind_data()
+    void any_failure_leaves_nothing_behind_data()
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("brokenFile");
@@ -229,7 +229,7 @@ private slots:
             << QByteArray("wso2das-3.1.0");
     }
 
-    void whatever_is_wrong_leaves_nothing_behind()
+    void any_failure_leaves_nothing_behind()
     {
         QFETCH(QString, source);
         QFETCH(QString, brokenFile);
@@ -252,7 +252,7 @@ private slots:
         QCOMPARE(treeOf(m_folder->path()), before);
     }
 
-    void missing_file_is_named()
+    void error_names_the_missing_file()
     {
         QVERIFY(!sample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
@@ -277,14 +277,14 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void plan_without_a_pack_is_a_wrong_call_data()
+    void plan_without_a_pack_is_a_usage_error_data()
     {
         QTest::addColumn<QString>("verb");
         QTest::newRow("bundle") << u"bundle"_s;
         QTest::newRow("diff") << u"diff"_s;
     }
 
-    void plan_without_a_pack_is_a_wrong_call()
+    void plan_without_a_pack_is_a_usage_error()
     {
         QFETCH(QString, verb);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
@@ -300,7 +300,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void traces_in_the_pack_are_warned_of()
+    void traces_of_earlier_use_in_the_pack_give_warnings()
     {
         QVERIFY(!sample().isEmpty());
         QVERIFY(unzip(path(u"wso2das-3.0.0-sample.zip"_s), path(u"pack"_s)));
@@ -344,7 +344,7 @@ private slots:
         QVERIFY(!runVerb({u"bundle"_s, withHome, u"--out"_s, path(u"out"_s)}).err.contains(copy));
     }
 
-    void check_tells_a_pack_of_no_use()
+    void check_reports_an_unusable_pack()
     {
         QVERIFY(!sample().isEmpty());
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
@@ -363,7 +363,7 @@ private slots:
         QCOMPARE(runVerb({u"check"_s, saved(plan)}).exitCode, int(ExitDone));
     }
 
-    void missing_password_is_named()
+    void error_names_the_missing_password()
     {
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
         const CliRun run = runVerb({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
@@ -371,7 +371,7 @@ private slots:
         QVERIFY2(run.err.contains("svn.password"), run.err.constData());
     }
 
-    void diff_of_one_node_as_json()
+    void diff_prints_one_node_as_json()
     {
         const CliRun run = runVerb({u"diff"_s, sample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
         QCOMPARE(run.exitCode, int(ExitNo));
@@ -387,7 +387,7 @@ private slots:
         QCOMPARE(runVerb({u"diff"_s, m_plan, u"--node"_s, u"nobody"_s}).exitCode, int(ExitUsage));
     }
 
-    void relative_jar_counts_from_the_plan_file()
+    void relative_jar_path_is_resolved_against_the_plan_file()
     {
         QVERIFY(!sample().isEmpty());
         QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFile));
@@ -401,7 +401,7 @@ private slots:
                  QByteArray("jar"));
     }
 
-    void drawing_and_sql_are_written()
+    void diagram_and_sql_are_written()
     {
         const QString plan = sample();
         QCOMPARE(runVerb({u"diagram"_s, plan, u"--out"_s, path(u"t.svg"_s)}).exitCode,

@@ -28,19 +28,19 @@ class TestCheckCommand : public QObject {
     Q_OBJECT
 
 private slots:
-    void sampleIsTheDefaultPlan();
-    void sampleTakesPatternAndProduct();
-    void aWrongSampleIsAWrongCall_data();
-    void aWrongSampleIsAWrongCall();
-    void productsAreListed();
-    void productsAreListedAsJson();
-    void aSampleHasNoErrors();
-    void anErrorIsTheAnswerNo();
-    void issuesAsJson();
-    void aIssueStaysOnItsLine();
-    void theDriverOfEachConnectionIsLookedAt();
-    void aBrokenPlanIsAWrongCall();
-    void everyRuleIsExplained();
+    void sample_prints_the_default_plan();
+    void sample_accepts_pattern_and_product();
+    void invalid_sample_option_is_a_usage_error_data();
+    void invalid_sample_option_is_a_usage_error();
+    void products_are_listed();
+    void products_are_listed_as_json();
+    void sample_plan_has_no_errors();
+    void plan_with_an_error_exits_with_1();
+    void issues_are_printed_as_json();
+    void each_issue_stays_on_one_line();
+    void driver_of_each_connection_is_checked();
+    void unreadable_plan_is_a_usage_error();
+    void explain_describes_every_rule();
 
 private:
     QString saved(const ClusterPlan &plan);
@@ -57,7 +57,7 @@ QString TestCheckCommand::saved(const ClusterPlan &plan)
     return file.fileName();
 }
 
-void TestCheckCommand::sampleIsTheDefaultPlan()
+void TestCheckCommand::sample_prints_the_default_plan()
 {
     const Run result = run({u"sample"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
@@ -65,7 +65,7 @@ void TestCheckCommand::sampleIsTheDefaultPlan()
     QCOMPARE(result.err, QByteArray());
 }
 
-void TestCheckCommand::sampleTakesPatternAndProduct()
+void TestCheckCommand::sample_accepts_pattern_and_product()
 {
     const Run result =
         run({u"sample"_s, u"--pattern"_s, u"minimum-ha"_s, u"--product"_s, u"wso2das-3.1.0"_s});
@@ -73,7 +73,7 @@ void TestCheckCommand::sampleTakesPatternAndProduct()
     QCOMPARE(result.out, planToJson(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s)));
 }
 
-void TestCheckCommand::aWrongSampleIsAWrongCall_data()
+void TestCheckCommand::invalid_sample_option_is_a_usage_error_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::newRow("pattern") << QStringList{u"--pattern"_s, u"big"_s};
@@ -81,7 +81,7 @@ void TestCheckCommand::aWrongSampleIsAWrongCall_data()
     QTest::newRow("option") << QStringList{u"--colour"_s};
 }
 
-void TestCheckCommand::aWrongSampleIsAWrongCall()
+void TestCheckCommand::invalid_sample_option_is_a_usage_error()
 {
     QFETCH(QStringList, arguments);
     const Run result = run(QStringList{u"sample"_s} + arguments);
@@ -90,14 +90,14 @@ void TestCheckCommand::aWrongSampleIsAWrongCall()
     QVERIFY(result.err.contains(arguments.first().toUtf8()));
 }
 
-void TestCheckCommand::productsAreListed()
+void TestCheckCommand::products_are_listed()
 {
     const Run result = run({u"products"_s, u"--check"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
     QVERIFY(result.out.contains("wso2das-3.0.0\tWSO2 DAS 3.0.0\n"));
 }
 
-void TestCheckCommand::productsAreListedAsJson()
+void TestCheckCommand::products_are_listed_as_json()
 {
     const Run result = run({u"products"_s, u"--json"_s});
     QCOMPARE(result.exitCode, int(ExitDone));
@@ -108,7 +108,7 @@ void TestCheckCommand::productsAreListedAsJson()
     QVERIFY(ids.contains(u"wso2das-3.0.0"_s));
 }
 
-void TestCheckCommand::aSampleHasNoErrors()
+void TestCheckCommand::sample_plan_has_no_errors()
 {
     const Run result =
         run({u"check"_s, saved(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))});
@@ -118,7 +118,7 @@ void TestCheckCommand::aSampleHasNoErrors()
     QVERIFY(result.err.contains("errors: 0"));
 }
 
-void TestCheckCommand::anErrorIsTheAnswerNo()
+void TestCheckCommand::plan_with_an_error_exits_with_1()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.nodes[4].ip = plan.nodes[0].ip;
@@ -131,7 +131,7 @@ void TestCheckCommand::anErrorIsTheAnswerNo()
              result.out.constData());
 }
 
-void TestCheckCommand::issuesAsJson()
+void TestCheckCommand::issues_are_printed_as_json()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().port = 0;
@@ -145,7 +145,7 @@ void TestCheckCommand::issuesAsJson()
                                  {u"fix"_s, u"Use 3306"_s}}));
 }
 
-void TestCheckCommand::aIssueStaysOnItsLine()
+void TestCheckCommand::each_issue_stays_on_one_line()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.hosts.append({u"a\nb\x1b[31m"_s, u"10.0.0.1"_s});
@@ -154,7 +154,7 @@ void TestCheckCommand::aIssueStaysOnItsLine()
     QVERIFY(result.out.startsWith("error  hosts.name.invalid  hosts/a b [31m  "));
 }
 
-void TestCheckCommand::theDriverOfEachConnectionIsLookedAt()
+void TestCheckCommand::driver_of_each_connection_is_checked()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connections.append(plan.connection());
@@ -164,7 +164,7 @@ void TestCheckCommand::theDriverOfEachConnectionIsLookedAt()
                 .out.contains("warning  jar.unreadable  connections/second/driverJar  "));
 }
 
-void TestCheckCommand::aBrokenPlanIsAWrongCall()
+void TestCheckCommand::unreadable_plan_is_a_usage_error()
 {
     QCOMPARE(run({u"check"_s}).exitCode, int(ExitUsage));
     const Run absent = run({u"check"_s, u"/nowhere/x.dasplan"_s});
@@ -181,7 +181,7 @@ void TestCheckCommand::aBrokenPlanIsAWrongCall()
     QCOMPARE(broken.out, QByteArray());
 }
 
-void TestCheckCommand::everyRuleIsExplained()
+void TestCheckCommand::explain_describes_every_rule()
 {
     const Run list = run({u"explain"_s});
     QCOMPARE(list.exitCode, int(ExitDone));

@@ -64,18 +64,18 @@ class TestCompletion : public QObject {
     Q_OBJECT
 
 private slots:
-    void bashKnowsEveryVerb();
-    void bashOffersValues_data();
-    void bashOffersValues();
-    void fishKnowsEveryVerb();
-    void fishOffersValues();
-    void zshKnowsEveryVerb();
+    void bash_completes_every_verb();
+    void bash_completes_option_values_data();
+    void bash_completes_option_values();
+    void fish_completes_every_verb();
+    void fish_completes_option_values();
+    void zsh_completes_every_verb();
 
 private:
     QString m_path = QFileInfo(QStringLiteral(DAS_SETUP_PROGRAM)).absolutePath();
 };
 
-void TestCompletion::bashKnowsEveryVerb()
+void TestCompletion::bash_completes_every_verb()
 {
     const QStringList first = completedByBash({kProgram, {}});
     QCOMPARE(wordsAmong(first), verbNames());
@@ -85,7 +85,7 @@ void TestCompletion::bashKnowsEveryVerb()
                  optionsOf(command) + QSet{u"--help"_s});
 }
 
-void TestCompletion::bashOffersValues_data()
+void TestCompletion::bash_completes_option_values_data()
 {
     QTest::addColumn<QStringList>("line");
     QTest::addColumn<QStringList>("offers");
@@ -109,7 +109,7 @@ void TestCompletion::bashOffersValues_data()
     QTest::newRow("nothing behind sample") << QStringList{u"sample"_s, {}} << QStringList{};
 }
 
-void TestCompletion::bashOffersValues()
+void TestCompletion::bash_completes_option_values()
 {
     QFETCH(const QStringList, line);
     const QTemporaryDir folder;
@@ -118,7 +118,7 @@ void TestCompletion::bashOffersValues()
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }
 
-void TestCompletion::fishKnowsEveryVerb()
+void TestCompletion::fish_completes_every_verb()
 {
     DAS_NEEDS_PROGRAM("fish");
     QCOMPARE(wordsAmong(completedByFish({kProgram, {}})), verbNames());
@@ -129,7 +129,7 @@ void TestCompletion::fishKnowsEveryVerb()
                  optionsOf(command) + QSet{u"--help"_s});
 }
 
-void TestCompletion::fishOffersValues()
+void TestCompletion::fish_completes_option_values()
 {
     DAS_NEEDS_PROGRAM("fish");
     const QTemporaryDir folder;
@@ -147,7 +147,7 @@ void TestCompletion::fishOffersValues()
     QCOMPARE(offered(u"sample --product wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
 }
 
-void TestCompletion::zshKnowsEveryVerb()
+void TestCompletion::zsh_completes_every_verb()
 {
     DAS_NEEDS_PROGRAM("zsh");
     const QStringList first = zshSpecifications(kProgram);

@@ -31,7 +31,7 @@ private slots:
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
     }
 
-    void the_sample_goes_through_check_diff_and_bundle_data()
+    void sample_passes_check_diff_and_bundle_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
@@ -41,7 +41,7 @@ private slots:
                     << profile.id << pattern;
     }
 
-    void the_sample_goes_through_check_diff_and_bundle()
+    void sample_passes_check_diff_and_bundle()
     {
         QFETCH(QString, product);
         QFETCH(Pattern, pattern);
@@ -81,14 +81,14 @@ private slots:
         QCOMPARE(after.exitCode, int(ExitDone));
     }
 
-    void sample_takes_the_products_first_pattern()
+    void sample_uses_the_first_pattern_of_the_product()
     {
         const CliRun run = runVerb({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
         QCOMPARE(run.out, planToJson(samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s)));
     }
 
-    void a_pattern_that_a_product_lacks_is_named_with_those_it_has()
+    void unsupported_pattern_is_refused_with_the_supported_ones()
     {
         const CliRun run = runVerb({u"sample"_s, u"--product"_s, u"wso2ei-6.1.1"_s, u"--pattern"_s,
                                     u"fully-distributed"_s});
@@ -97,7 +97,7 @@ private slots:
                  run.err.constData());
     }
 
-    void a_pack_that_is_not_supported_is_refused_by_name_data()
+    void unsupported_pack_is_refused_with_the_reason_data()
     {
         QTest::addColumn<QByteArray>("version");
         QTest::addColumn<QByteArray>("reason");
@@ -113,7 +113,7 @@ private slots:
                                           << QByteArray("contains only the integrator");
     }
 
-    void a_pack_that_is_not_supported_is_refused_by_name()
+    void unsupported_pack_is_refused_with_the_reason()
     {
         QFETCH(QByteArray, version);
         QFETCH(QByteArray, reason);

@@ -58,14 +58,14 @@ private slots:
         QVERIFY(!(run.out + run.err).contains("-secret"));
     }
 
-    void every_product_is_unpacked_as_its_readme_says_data()
+    void unpack_commands_in_the_readme_work_for_every_product_data()
     {
         QTest::addColumn<QString>("product");
         for (const ProductProfile &profile : builtInProfiles())
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 
-    void every_product_is_unpacked_as_its_readme_says()
+    void unpack_commands_in_the_readme_work_for_every_product()
     {
         QFETCH(QString, product);
         ClusterPlan plan = samplePlan(profileById(product)->patterns.first(), product);
@@ -114,7 +114,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void folder_as_source_is_a_wrong_call()
+    void folder_as_source_is_a_usage_error()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"pack"_s));
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD"); // no password is asked for in vain
@@ -126,7 +126,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
     }
 
-    void zip_that_cannot_be_read_is_named()
+    void error_names_the_unreadable_zip()
     {
         QVERIFY_OK(writeFile(path(u"pack.zip"_s), "PK", kPublicFile));
         const CliRun run =

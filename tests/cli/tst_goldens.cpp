@@ -235,7 +235,7 @@ private slots:
         qputenv("HOME", "/nowhere"); // jars that lie there would be offered
     }
 
-    void outputs_are_as_recorded_data()
+    void outputs_match_the_golden_files_data()
     {
         QTest::addColumn<QString>("pack");
         QTest::addColumn<QString>("product");
@@ -253,7 +253,7 @@ private slots:
         }
     }
 
-    void outputs_are_as_recorded()
+    void outputs_match_the_golden_files()
     {
         QFETCH(QString, pack);
         QFETCH(QString, product);
@@ -285,7 +285,7 @@ private slots:
                            differing.join(u"\n  "_s), kRecord)));
     }
 
-    void stock_trees_were_there() { DAS_NEEDS_STOCK(); }
+    void skips_if_the_stock_trees_are_missing() { DAS_NEEDS_STOCK(); }
 };
 
 } // namespace das

@@ -103,17 +103,17 @@ class TestHelp : public QObject {
     Q_OBJECT
 
 private slots:
-    void everyVerbExplainsItself();
-    void everyTextIsTranslated();
-    void theProgramExplainsItself();
-    void aWrongCallIsExplained_data();
-    void aWrongCallIsExplained();
-    void theManPageHasEveryVerb();
-    void theGuideHasEveryVerb();
-    void everyExampleIsACall();
+    void every_verb_has_help();
+    void every_help_text_is_translatable();
+    void main_help_lists_verbs_variables_and_exit_codes();
+    void usage_error_is_explained_data();
+    void usage_error_is_explained();
+    void man_page_lists_every_verb();
+    void guide_lists_every_verb();
+    void every_example_is_a_valid_command();
 };
 
-void TestHelp::everyVerbExplainsItself()
+void TestHelp::every_verb_has_help()
 {
     for (const Command &command : commands()) {
         const CliRun run = runVerb({command.name, u"--help"_s});
@@ -136,7 +136,7 @@ void TestHelp::everyVerbExplainsItself()
     }
 }
 
-void TestHelp::everyTextIsTranslated()
+void TestHelp::every_help_text_is_translatable()
 {
     Marker marker;
     QCoreApplication::installTranslator(&marker);
@@ -151,7 +151,7 @@ void TestHelp::everyTextIsTranslated()
     QCoreApplication::removeTranslator(&marker);
 }
 
-void TestHelp::theProgramExplainsItself()
+void TestHelp::main_help_lists_verbs_variables_and_exit_codes()
 {
     const CliRun run = runVerb({u"--help"_s});
     QCOMPARE(run.exitCode, 0);
@@ -163,7 +163,7 @@ void TestHelp::theProgramExplainsItself()
         QVERIFY2(run.out.contains(word), word);
 }
 
-void TestHelp::aWrongCallIsExplained_data()
+void TestHelp::usage_error_is_explained_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QByteArray>("message");
@@ -186,7 +186,7 @@ void TestHelp::aWrongCallIsExplained_data()
                                             "See `das-setup diff --help`.\n");
 }
 
-void TestHelp::aWrongCallIsExplained()
+void TestHelp::usage_error_is_explained()
 {
     QFETCH(const QStringList, arguments);
     const CliRun run = runVerb(arguments);
@@ -195,7 +195,7 @@ void TestHelp::aWrongCallIsExplained()
     QTEST(run.err, "message");
 }
 
-void TestHelp::theManPageHasEveryVerb()
+void TestHelp::man_page_lists_every_verb()
 {
     const QString page = manPage(kProgram);
     QStringList headings;
@@ -220,7 +220,7 @@ void TestHelp::theManPageHasEveryVerb()
     QCOMPARE(optionsIn(page), all);
 }
 
-void TestHelp::theGuideHasEveryVerb()
+void TestHelp::guide_lists_every_verb()
 {
     const QString path = u"resources/guide/verbs.md"_s;
     if (qEnvironmentVariableIsSet("DAS_SETUP_RECORD")) {
@@ -232,7 +232,7 @@ void TestHelp::theGuideHasEveryVerb()
              "write it anew: DAS_SETUP_RECORD=1 ctest -R tst_help");
 }
 
-void TestHelp::everyExampleIsACall()
+void TestHelp::every_example_is_a_valid_command()
 {
     QCOMPARE(faultOf(u"das-setup nonsense"_s), u"no such verb"_s);
     QCOMPARE(faultOf(u"das-setup check a --frob"_s), u"no such option"_s);

@@ -149,11 +149,11 @@ private slots:
 #endif
     }
 
-    void plan_that_is_none_stops_every_verb_data()
+    void invalid_plan_file_fails_every_verb_data()
     {
         addFiles();
     }
-    void plan_that_is_none_stops_every_verb()
+    void invalid_plan_file_fails_every_verb()
     {
         const QString plan = path(u"x.dasplan"_s);
         make(plan);
@@ -168,11 +168,11 @@ private slots:
         }
     }
 
-    void secrets_that_are_none_stop_the_call_data()
+    void invalid_secrets_file_is_a_usage_error_data()
     {
         addFiles();
     }
-    void secrets_that_are_none_stop_the_call()
+    void invalid_secrets_file_is_a_usage_error()
     {
         const QString secrets = path(u"secrets"_s);
         make(secrets);
@@ -185,11 +185,11 @@ private slots:
     }
 
     /// In the source and in a home at once.
-    void configuration_file_that_is_none_stops_every_verb_data()
+    void invalid_configuration_file_fails_every_verb_that_reads_it_data()
     {
         addFiles();
     }
-    void configuration_file_that_is_none_stops_every_verb()
+    void invalid_configuration_file_fails_every_verb_that_reads_it()
     {
         const QString file = m_plan.source + u'/' + kCarbonXml;
         QVERIFY(QFile::remove(file));
@@ -213,7 +213,7 @@ private slots:
         QCOMPARE(listingOf(path(u"homes"_s)), before);
     }
 
-    void pipe_in_a_pack_is_not_waited_for()
+    void pipe_in_a_pack_does_not_block()
     {
         const QString file = m_plan.source + u'/' + kCarbonXml;
         QVERIFY(QFile::remove(file));
@@ -277,7 +277,7 @@ private slots:
     }
 
     /// What a bundle does not read is copied as it is, however long it would unpack to.
-    void bomb_that_is_not_read_costs_what_it_has()
+    void unread_zip_bomb_is_copied_without_unpacking()
     {
         makeZip(path(u"pack.zip"_s), m_plan.source,
                 u"z.write(sys.argv[2] + '/' + carbon, 'pack/' + carbon)\n"
@@ -289,7 +289,7 @@ private slots:
         QVERIFY(QFileInfo(path(u"out/receiver1.zip"_s)).size() < 2'000'000);
     }
 
-    void hostile_log_is_told_or_read_data()
+    void hostile_log_is_read_or_refused_with_a_short_error_data()
     {
         QTest::addColumn<QString>("log");
         QTest::addColumn<bool>("isRead");
@@ -299,7 +299,7 @@ private slots:
         QTest::newRow("one long line") << u"long"_s << true;
         QTest::newRow("binary") << u"binary"_s << true;
     }
-    void hostile_log_is_told_or_read()
+    void hostile_log_is_read_or_refused_with_a_short_error()
     {
         QFETCH(QString, log);
         QFETCH(bool, isRead);

@@ -59,7 +59,7 @@ private slots:
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
     }
 
-    void what_apply_wrote_is_read_back_data()
+    void import_reproduces_the_applied_plan_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
@@ -83,7 +83,7 @@ private slots:
         }
     }
 
-    void what_apply_wrote_is_read_back()
+    void import_reproduces_the_applied_plan()
     {
         QFETCH(QString, product);
         QFETCH(Pattern, pattern);
@@ -134,7 +134,7 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, diff.err.constData());
     }
 
-    void without_a_file_the_plan_goes_to_the_output()
+    void plan_goes_to_standard_output_by_default()
     {
         const QTemporaryDir folder;
         QVERIFY_OK(StandInPack(u"wso2das-3.0.0"_s).writeTo(folder.filePath(u"one"_s)));
@@ -164,7 +164,7 @@ private slots:
         QVERIFY(run.err.isEmpty());
     }
 
-    void homes_that_do_not_tell_their_version_need_to_be_told()
+    void homes_without_a_version_need_the_product_option()
     {
         const QTemporaryDir folder;
         const QString home = folder.filePath(u"home"_s);
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(wrong.exitCode, int(ExitUsage));
     }
 
-    void folders_that_cannot_be_imported_data()
+    void unusable_folders_are_refused_with_the_reason_data()
     {
         QTest::addColumn<QStringList>("homes");
         QTest::addColumn<int>("exitCode");
@@ -202,7 +202,7 @@ private slots:
                                 << QByteArray("carbon.xml:2:");
     }
 
-    void folders_that_cannot_be_imported()
+    void unusable_folders_are_refused_with_the_reason()
     {
         QFETCH(QStringList, homes);
         QFETCH(int, exitCode);

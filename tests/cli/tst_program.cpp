@@ -61,7 +61,7 @@ private slots:
             QVERIFY2(!libraries.out.contains(other), libraries.out.constData());
     }
 
-    void a_helper_program_asks_databases()
+    void sql_helper_reports_a_missing_driver()
     {
         QProcess process;
         process.start(QFileInfo(kProgram).path() + u"/../libexec/das-setup/das-sql"_s, {});
@@ -80,7 +80,7 @@ private slots:
         QVERIFY(help.out.contains("bundle"));
     }
 
-    void output_that_cannot_be_written_is_exit_3_data()
+    void unwritable_output_exits_with_3_data()
     {
         QTest::addColumn<QStringList>("arguments");
         for (const QByteArray call :
@@ -88,7 +88,7 @@ private slots:
               "sample", "databases PLAN", "check PLAN --json", "diff PLAN"})
             QTest::newRow(call.constData()) << QString::fromLatin1(call).split(u' ');
     }
-    void output_that_cannot_be_written_is_exit_3()
+    void unwritable_output_exits_with_3()
     {
         QFETCH(QStringList, arguments);
         const QTemporaryDir folder;
@@ -116,7 +116,7 @@ private slots:
         ::close(pipe[1]);
     }
 
-    void wrong_call_is_exit_2()
+    void usage_error_exits_with_2()
     {
         QCOMPARE(run(kProgram, {}).exitCode, 2);
         QCOMPARE(run(kProgram, {u"nonsense"_s}).exitCode, 2);
@@ -131,7 +131,7 @@ private slots:
         QCOMPARE(run(kProgram, {u"check"_s, folder.filePath(u"sample.dasplan"_s)}).exitCode, 0);
     }
 
-    void services_are_reached_with_the_password()
+    void creating_databases_needs_a_password_and_a_server()
     {
         const QTemporaryDir folder;
         const QString plan = planOfNobodysServer(folder);

@@ -47,7 +47,7 @@ private slots:
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
     }
 
-    void it_says_what_the_cluster_is()
+    void report_describes_the_cluster()
     {
         const QString texts = report();
         for (const NodePlan &node : m_plan.nodes) {
@@ -60,7 +60,7 @@ private slots:
             QVERIFY2(texts.contains(text), qPrintable(text));
     }
 
-    void any_name_is_only_a_name()
+    void html_in_names_is_escaped()
     {
         m_plan.nodes[0].id = u"<script>alert(1)</script> & \"x\""_s;
         m_plan.nodes[1].hostName = u"</td></table><img src=x>"_s;
@@ -73,7 +73,7 @@ private slots:
         QVERIFY(!texts.contains("svn-secret"_L1));
     }
 
-    void it_says_what_was_written_and_when()
+    void report_lists_deployments_with_their_dates()
     {
         QVERIFY(!report().contains("Deployments"_L1));
         const QString file = test::samplePlanFile(m_folder->path());

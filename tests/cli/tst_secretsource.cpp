@@ -16,17 +16,17 @@ class TestSecretSource : public QObject {
 
 private slots:
     void init();
-    void theFileComesFirst();
-    void theEnvironmentComesNext();
-    void noChildGetsTheEnvironment();
-    void anEmptyVariableIsNone();
-    void nothingIsNeeded();
-    void whatIsMissingIsNamed();
-    void eachAccountCanHaveItsOwn();
-    void aFileThatOthersCanReadIsRefused_data();
-    void aFileThatOthersCanReadIsRefused();
-    void aWrongFileIsRefused_data();
-    void aWrongFileIsRefused();
+    void file_takes_precedence_over_the_environment();
+    void environment_is_used_without_a_file();
+    void child_processes_do_not_inherit_password_variables();
+    void empty_variable_counts_as_missing();
+    void reading_succeeds_when_no_password_is_needed();
+    void error_names_the_missing_password();
+    void each_user_can_have_a_separate_password();
+    void file_that_others_can_read_is_refused_data();
+    void file_that_others_can_read_is_refused();
+    void invalid_file_is_refused_data();
+    void invalid_file_is_refused();
 
 private:
     Result<Secrets> read(const QString &file, const QStringList &needed);
@@ -58,7 +58,7 @@ QString TestSecretSource::saved(const QByteArray &json)
     return path;
 }
 
-void TestSecretSource::theFileComesFirst()
+void TestSecretSource::file_takes_precedence_over_the_environment()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "of the environment");
     const Result<Secrets> secrets =
@@ -69,7 +69,7 @@ void TestSecretSource::theFileComesFirst()
              Secrets{{kDatabasePasswordName, u"of the file"_s}, {kSvnPasswordName, u""_s}}));
 }
 
-void TestSecretSource::theEnvironmentComesNext()
+void TestSecretSource::environment_is_used_without_a_file()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "p\xc3\xa9");
     qputenv("DAS_SETUP_SVN_PASSWORD", "s");
@@ -79,7 +79,7 @@ void TestSecretSource::theEnvironmentComesNext()
         (*secrets == Secrets{{kDatabasePasswordName, u"p\u00e9"_s}, {kSvnPasswordName, u"s"_s}}));
 }
 
-void TestSecretSource::noChildGetsTheEnvironment()
+void TestSecretSource::child_processes_do_not_inherit_password_variables()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
     qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
@@ -90,20 +90,20 @@ void TestSecretSource::noChildGetsTheEnvironment()
     QVERIFY(!child.readAllStandardOutput().contains("s3cret"));
 }
 
-void TestSecretSource::anEmptyVariableIsNone()
+void TestSecretSource::empty_variable_counts_as_missing()
 {
     qputenv("DAS_SETUP_MYSQL_PASSWORD", "");
     QVERIFY_ERROR(read({}, {u"mysql.password"_s}), u"mysql.password is missing"_s);
 }
 
-void TestSecretSource::nothingIsNeeded()
+void TestSecretSource::reading_succeeds_when_no_password_is_needed()
 {
     const Result<Secrets> secrets = read({}, {});
     QVERIFY_OK(secrets);
     QVERIFY(*secrets == Secrets{});
 }
 
-void TestSecretSource::whatIsMissingIsNamed()
+void TestSecretSource::error_names_the_missing_password()
 {
     const Result<Secrets> secrets =
         read(saved(R"({"mysql.password": "s3cret"})"), {u"mysql.password"_s, u"svn.password"_s});
@@ -112,7 +112,7 @@ void TestSecretSource::whatIsMissingIsNamed()
                   "DAS_SETUP_SVN_PASSWORD"_s);
 }
 
-void TestSecretSource::eachAccountCanHaveItsOwn()
+void TestSecretSource::each_user_can_have_a_separate_password()
 {
     const QString file = saved(R"({"connections.main.password": "first",
         "connections.reports.password": "second", "databases.users.password": "third"})");
@@ -127,7 +127,7 @@ void TestSecretSource::eachAccountCanHaveItsOwn()
         u"connections.other.password is missing. Enter it when prompted, or use --secrets FILE"_s);
 }
 
-void TestSecretSource::aFileThatOthersCanReadIsRefused_data()
+void TestSecretSource::file_that_others_can_read_is_refused_data()
 {
     QTest::addColumn<int>("permission");
     QTest::newRow("group reads") << int(QFileDevice::ReadGroup);
@@ -136,7 +136,7 @@ void TestSecretSource::aFileThatOthersCanReadIsRefused_data()
     QTest::newRow("others write") << int(QFileDevice::WriteOther);
 }
 
-void TestSecretSource::aFileThatOthersCanReadIsRefused()
+void TestSecretSource::file_that_others_can_read_is_refused()
 {
     QFETCH(int, permission);
     const QString path = saved(R"({"mysql.password": "s3cret"})");
@@ -146,7 +146,7 @@ void TestSecretSource::aFileThatOthersCanReadIsRefused()
     QCOMPARE(secrets.error().file, path);
 }
 
-void TestSecretSource::aWrongFileIsRefused_data()
+void TestSecretSource::invalid_file_is_refused_data()
 {
     QTest::addColumn<QByteArray>("json");
     QTest::addColumn<QString>("error");
@@ -161,7 +161,7 @@ void TestSecretSource::aWrongFileIsRefused_data()
                            << u"svn.password: duplicate key"_s;
 }
 
-void TestSecretSource::aWrongFileIsRefused()
+void TestSecretSource::invalid_file_is_refused()
 {
     QFETCH(QByteArray, json);
     QFETCH(QString, error);

@@ -176,7 +176,7 @@ private slots:
         put(path(u"snapshot.sh"_s), script);
     }
 
-    void no_secret_leaves_and_all_come_back_data()
+    void secrets_are_removed_from_a_snapshot_and_filled_in_again_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QByteArray>("text");
@@ -224,7 +224,7 @@ private slots:
         row("repository/conf/security/cipher-text.properties",
             "Any.Alias=[Qq]Zz]\nOther/one=Qq==\nThird [Zz]");
     }
-    void no_secret_leaves_and_all_come_back()
+    void secrets_are_removed_from_a_snapshot_and_filled_in_again()
     {
         QFETCH(QString, file);
         QFETCH(QByteArray, text);
@@ -254,7 +254,7 @@ private slots:
     }
 
     /// The script and the program each have a list of what is secret.
-    void no_pack_keeps_what_the_program_calls_secret()
+    void snapshot_script_removes_everything_the_program_treats_as_secret()
     {
         setUpByHand();
         QStringList homes{home(u"receiver1"_s)};
@@ -280,7 +280,7 @@ private slots:
         }
     }
 
-    void snapshots_give_the_plan_of_the_homes_and_no_difference()
+    void snapshots_import_to_the_same_plan_as_their_homes()
     {
         setUpByHand();
         QStringList call{u"import"_s};
@@ -298,7 +298,7 @@ private slots:
         QCOMPARE(planToJson(m_plan), planToJson(ofHomes));
     }
 
-    void a_url_that_moves_keeps_the_password_of_its_truststore()
+    void changed_url_keeps_its_truststore_password()
     {
         setUpByHand();
         const QString file = home(u"indexer1"_s) + kConf + u"datasources/metrics-datasources.xml"_s;
@@ -314,7 +314,7 @@ private slots:
         QVERIFY2(now.contains("//192.0.2.77:") && now.contains(option), now.constData());
     }
 
-    void a_new_password_is_all_that_changes()
+    void new_password_is_the_only_change()
     {
         setUpByHand();
         import();
@@ -332,7 +332,7 @@ private slots:
         QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(home(node))), expected), u""_s);
     }
 
-    void a_bundle_can_be_applied_twice_and_a_later_one_undoes_nothing()
+    void bundle_is_idempotent_and_a_later_bundle_keeps_its_changes()
     {
         setUpByHand();
         import();
@@ -351,13 +351,13 @@ private slots:
         QCOMPARE(readFile(axis2).value(), changed);
     }
 
-    void a_file_that_changed_since_the_snapshot_is_refused_data()
+    void file_changed_since_the_snapshot_is_refused_data()
     {
         QTest::addColumn<QString>("file");
         QTest::newRow("one of the bundle") << u"datasources/master-datasources.xml"_s;
         QTest::newRow("one that the plan needs as it was") << u"axis2/axis2.xml"_s;
     }
-    void a_file_that_changed_since_the_snapshot_is_refused()
+    void file_changed_since_the_snapshot_is_refused()
     {
         setUpByHand();
         QFETCH(QString, file);
@@ -374,7 +374,7 @@ private slots:
         QCOMPARE(test::differenceOf(test::treeOf(home(node)), before), u""_s);
     }
 
-    void the_certificate_leaves_and_its_key_stays()
+    void snapshot_contains_the_certificate_but_not_the_private_key()
     {
         setUpByHand();
         const QString store = u"repository/resources/security/wso2carbon.jks"_s;
@@ -400,7 +400,7 @@ private slots:
         QCOMPARE(sent.count(protectedKey), 0);
     }
 
-    void a_damaged_snapshot_is_named()
+    void damaged_snapshot_is_reported()
     {
         setUpByHand();
         import();
@@ -416,7 +416,7 @@ private slots:
         }
     }
 
-    void secure_vault_gets_no_placeholders_for_passwords()
+    void secure_vault_refuses_a_snapshot_without_passwords()
     {
         setUpByHand();
         const QString users = home(u"receiver1"_s) + kConf + u"user-mgt.xml"_s;
@@ -429,7 +429,7 @@ private slots:
         QVERIFY(!QFile::exists(path(u"zips"_s)));
     }
 
-    void a_cluster_with_secure_vault_has_no_difference()
+    void cluster_with_secure_vault_has_no_difference()
     {
         setUpByHand();
         m_plan.cluster.secureVault = true;
@@ -447,7 +447,7 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
-    void a_new_node_takes_what_its_peer_has_from_a_snapshot_with_secrets()
+    void new_node_copies_its_peer_from_a_snapshot_with_secrets()
     {
         setUpByHand();
         import();
@@ -463,7 +463,7 @@ private slots:
         verifyIsLike(u"indexer1"_s);
     }
 
-    void a_new_node_takes_what_its_peer_has_from_its_home()
+    void new_node_copies_its_peer_from_the_home_of_the_peer()
     {
         setUpByHand();
         addNodeLike(u"indexer1"_s);
@@ -476,7 +476,7 @@ private slots:
         }
     }
 
-    void a_keystore_that_a_new_node_does_not_get_is_named()
+    void keystore_not_copied_to_a_new_node_is_reported()
     {
         setUpByHand();
         addNodeLike(u"indexer1"_s);
@@ -489,7 +489,7 @@ private slots:
         QCOMPARE((run.out + run.err).count("is not copied; copy it from indexer1"), 1);
     }
 
-    void a_peer_s_snapshot_brings_no_other_files_and_serves_the_peer_too()
+    void peer_snapshot_adds_no_extra_files_and_also_works_for_the_peer()
     {
         setUpByHand();
         import();
@@ -503,7 +503,7 @@ private slots:
         QCOMPARE(applyBundle(u"indexer1"_s).exitCode, 0);
     }
 
-    void a_bundle_from_the_pack_never_loses_the_scheme_that_the_plan_keeps()
+    void bundle_from_the_pack_never_loses_the_kept_membership_scheme()
     {
         setUpByHand();
         const QString axis2 = kConf + u"axis2/axis2.xml"_s;
@@ -524,7 +524,7 @@ private slots:
                  lost.err.constData());
     }
 
-    void a_new_password_reaches_a_node_that_is_like_the_source()
+    void new_password_reaches_a_node_that_matches_the_source()
     {
         setUpByHand();
         const QString file = kConf + u"datasources/master-datasources.xml"_s;
@@ -554,7 +554,7 @@ private slots:
         QCOMPARE(applyBundle(node).exitCode, 2);
     }
 
-    void a_deployment_on_this_computer_leaves_no_difference()
+    void local_deployment_leaves_no_difference()
     {
         setUpByHand();
         import();
@@ -565,14 +565,14 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
-    void a_server_that_reads_through_its_group_can_go_on_reading_data()
+    void group_read_permission_is_preserved_data()
     {
         QTest::addColumn<uint>("owner");
         QTest::addColumn<QFile::Permissions>("others");
         QTest::newRow("of root") << 0U << QFile::Permissions(QFile::ReadOther);
         QTest::newRow("closed to others") << 1234U << QFile::Permissions();
     }
-    void a_server_that_reads_through_its_group_can_go_on_reading()
+    void group_read_permission_is_preserved()
     {
         QFETCH(const uint, owner);
         QFETCH(const QFile::Permissions, others);
@@ -598,7 +598,7 @@ private slots:
         }
     }
 
-    void passwords_that_nobody_gives_stay()
+    void existing_passwords_are_kept_when_none_is_supplied()
     {
         setUpByHand();
         import();
@@ -622,7 +622,7 @@ private slots:
             runVerb(apply + QStringList{u"indexer1"_s}).err.contains("mysql.password is missing"));
     }
 
-    void the_line_behind_a_secret_is_not_hidden()
+    void line_after_a_secret_is_not_hidden()
     {
         setUpByHand();
         const QString node = u"receiver1"_s;
@@ -634,7 +634,7 @@ private slots:
         QVERIFY(snapshot.contains("\n  first\n") && snapshot.contains("\nsecond 1\n"));
     }
 
-    void a_folder_of_the_same_name_is_not_the_node()
+    void local_folder_with_the_path_of_a_remote_node_is_refused()
     {
         setUpByHand();
         import();
@@ -644,7 +644,7 @@ private slots:
         QVERIFY2(run.err.contains("receiver1 is on another host"), run.err.constData());
     }
 
-    void a_closed_folder_is_not_passed_over()
+    void unreadable_folder_fails_the_snapshot()
     {
         if (::geteuid() != 0)
             QSKIP("only root can become another user");

@@ -55,7 +55,7 @@ private slots:
         qunsetenv("DAS_SETUP_SVN_PASSWORD");
     }
 
-    void values_of_a_plan_cannot_steer_the_terminal_data()
+    void plan_values_cannot_inject_control_sequences_data()
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::newRow("check") << QStringList{u"check"_s, u"PLAN"_s};
@@ -69,7 +69,7 @@ private slots:
         QTest::newRow("no such file") << QStringList{u"check"_s, kTricks};
         QTest::newRow("verify") << QStringList{u"verify"_s, u"PLAN"_s, u"--logs"_s, kTricks};
     }
-    void values_of_a_plan_cannot_steer_the_terminal()
+    void plan_values_cannot_inject_control_sequences()
     {
         QFETCH(QStringList, arguments);
         m_plan.connection().user = kTricks;
@@ -84,7 +84,7 @@ private slots:
         QVERIFY2(isPlain(run.err), run.err.constData());
     }
 
-    void json_holds_the_very_value()
+    void json_contains_the_exact_value()
     {
         m_plan.hosts.append({u"h"_s, kTricks});
         const CliRun run = runVerb({u"check"_s, savedPlan(), u"--json"_s});
@@ -94,7 +94,7 @@ private slots:
         }));
     }
 
-    void lines_of_a_file_cannot_steer_the_terminal()
+    void file_contents_cannot_inject_control_sequences()
     {
         const NodePlan node = m_plan.nodesWith(Role::Dashboard).first();
         const QString launcher = node.home + u"/bin/wso2server.sh"_s;
@@ -111,7 +111,7 @@ private slots:
         QVERIFY2(isPlain(run.err), run.err.constData());
     }
 
-    void lines_of_a_log_cannot_steer_the_terminal()
+    void log_lines_cannot_inject_control_sequences()
     {
         const NodePlan node = m_plan.nodes.first();
         const QString log = m_folder->filePath(u"a.log"_s);
@@ -129,7 +129,7 @@ private slots:
         }
     }
 
-    void import_prints_a_plan_with_the_very_values()
+    void import_prints_exact_values_without_control_sequences()
     {
         const CliRun applied = runVerb({u"apply"_s, savedPlan()});
         QVERIFY2(applied.exitCode == ExitDone, applied.err.constData());

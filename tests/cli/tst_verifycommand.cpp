@@ -39,7 +39,7 @@ private slots:
         m_cluster->startAll();
     }
 
-    void healthy_cluster_is_a_line_each_node()
+    void healthy_cluster_prints_one_line_per_node()
     {
         writeLogs();
         const CliRun run = verify();
@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(run.err, QByteArray());
     }
 
-    void missing_member_is_exit_1_with_what_to_do()
+    void missing_member_exits_with_1_and_is_reported()
     {
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
@@ -64,7 +64,7 @@ private slots:
                  run.err.constData());
     }
 
-    void known_error_is_exit_1()
+    void known_error_exits_with_1()
     {
         for (int i = 0; i < 3; ++i)
             m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s,
@@ -76,7 +76,7 @@ private slots:
         QVERIFY2(run.err.contains("(3 time"), run.err.constData());
     }
 
-    void warnings_alone_are_exit_0()
+    void warnings_alone_exit_with_0()
     {
         m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"unheard of"_s);
         writeLogs();
@@ -85,7 +85,7 @@ private slots:
         QVERIFY2(run.err.startsWith("warning  log.errors  indexer1  "), run.err.constData());
     }
 
-    void json_holds_nodes_members_missing_and_errors()
+    void json_contains_nodes_members_missing_members_and_errors()
     {
         m_cluster->kill(u"dashboard"_s);
         writeLogs();
@@ -106,7 +106,7 @@ private slots:
         QVERIFY(!error[u"fix"_s].toString().isEmpty());
     }
 
-    void node_without_a_log_is_exit_1()
+    void node_without_a_log_exits_with_1()
     {
         writeLogs();
         QVERIFY(QFile::remove(logOf(u"dashboard"_s)));
@@ -118,14 +118,14 @@ private slots:
                  run.err.constData());
     }
 
-    void no_log_at_all_is_exit_3()
+    void no_log_at_all_exits_with_3()
     {
         const CliRun run = verify();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QCOMPARE(run.err.count("log.missing"), 7);
     }
 
-    void log_that_cannot_be_read_is_exit_3()
+    void unreadable_log_exits_with_3()
     {
         writeLogs();
         QVERIFY(QFile::remove(logOf(u"dashboard"_s)));
@@ -135,7 +135,7 @@ private slots:
         QVERIFY(run.out.contains("ok  receiver1  "));
     }
 
-    void given_logs_count_instead_of_those_in_the_homes()
+    void logs_option_overrides_the_logs_in_the_homes()
     {
         writeLogs();
         const QString moved = m_folder->filePath(u"a=b.log"_s);
@@ -174,7 +174,7 @@ private slots:
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
     }
 
-    void analytics_of_the_integrator_log_below_their_own_folder()
+    void integrator_analytics_log_is_read_from_its_subfolder()
     {
         m_plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
         m_cluster.emplace(m_plan);
@@ -192,7 +192,7 @@ private slots:
     }
 
     /// Lines that people asked about, after a start that went well.
-    void errors_that_people_had_are_understood_data()
+    void errors_reported_by_users_are_recognised_data()
     {
         QTest::addColumn<QByteArray>("lines");
         const QDir folder(test::testFolder() + u"/data/logs"_s);
@@ -202,7 +202,7 @@ private slots:
             QTest::newRow(name.chopped(4).toUtf8().constData()) << *lines;
         }
     }
-    void errors_that_people_had_are_understood()
+    void errors_reported_by_users_are_recognised()
     {
         QFETCH(const QByteArray, lines);
         writeLogs();
@@ -215,7 +215,7 @@ private slots:
     }
 
     /// What `docker logs` prints: no tenant, and the class once.
-    void log_of_the_console_will_do()
+    void console_log_is_accepted()
     {
         static const QRegularExpression file(u"^TID: \\[.*?\\] \\[\\] (.*) \\{[\\w.]+\\}$"_s,
                                              QRegularExpression::MultilineOption);
@@ -239,7 +239,7 @@ private slots:
         QCOMPARE(verify(logs).out.count("  6 of 6 others  "), 7);
     }
 
-    void wrong_call_is_exit_2_data()
+    void usage_error_exits_with_2_data()
     {
         QTest::addColumn<QStringList>("more");
         QTest::addColumn<QByteArray>("message");
@@ -252,7 +252,7 @@ private slots:
         QTest::newRow("no value") << QStringList{u"--logs"_s} << QByteArray("--logs");
         QTest::newRow("unknown option") << QStringList{u"--follow"_s} << QByteArray("--follow");
     }
-    void wrong_call_is_exit_2()
+    void usage_error_exits_with_2()
     {
         QFETCH(const QStringList, more);
         QFETCH(const QByteArray, message);
@@ -263,7 +263,7 @@ private slots:
         QVERIFY2(run.err.contains(message), run.err.constData());
     }
 
-    void given_file_that_does_not_exist_is_exit_3()
+    void missing_log_file_exits_with_3()
     {
         writeLogs();
         const CliRun run = verify({u"--logs"_s, u"receiver1=/nonexistent/x.log"_s});
@@ -271,14 +271,14 @@ private slots:
         QVERIFY(run.err.contains("/nonexistent/x.log"));
     }
 
-    void plan_without_nodes_is_exit_2()
+    void plan_without_nodes_exits_with_2()
     {
         m_plan.nodes.clear();
         savePlan();
         QCOMPARE(verify().exitCode, int(ExitUsage));
     }
 
-    void text_of_a_log_cannot_break_a_line()
+    void log_text_cannot_break_an_output_line()
     {
         m_cluster->add(u"indexer1"_s, u"ERROR"_s, u"a.B"_s, u"a\r\u001b[31m\u0085b"_s);
         writeLogs();
