@@ -43,7 +43,7 @@ private slots:
         QCOMPARE(driver.session().undoStack().count(), 3);
     }
 
-    void persistence_is_a_choice_where_ha_mode_has_it()
+    void persistence_checkbox_is_shown_only_where_supported()
     {
         test::WizardDriver older(samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s));
         open(older);
@@ -57,7 +57,7 @@ private slots:
         QVERIFY(!driver.session().plan().eventProcessor.persistence);
     }
 
-    void secure_vault_is_a_choice()
+    void secure_vault_checkbox_changes_the_plan()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         open(driver);
@@ -68,7 +68,7 @@ private slots:
         QVERIFY(driver.session().plan().cluster.secureVault);
     }
 
-    void undo_brings_the_text_back()
+    void undo_and_redo_restore_the_field_text()
     {
         test::WizardDriver driver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         open(driver);

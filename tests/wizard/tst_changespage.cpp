@@ -51,14 +51,14 @@ class TestChangesPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void linesOfAFileThatGoesAreItsOwn()
+    void diff_of_a_deleted_file_shows_its_old_line_numbers()
     {
         DiffView view;
         view.show({u"--- a/n/x\n+++ b/n/x\n@@ -1,2 +0,0 @@\n-a\n-b\n"_s, 0, 2});
         QCOMPARE(view.toPlainText(), u"Lines 1 to 2\na\nb"_s);
     }
 
-    void wordsAreMarked_data()
+    void changed_words_are_marked_data()
     {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
@@ -73,7 +73,7 @@ private slots:
         QTest::newRow("something added")
             << u"<a b=\"1\">"_s << u"<a b=\"1\" c=\"2\">"_s << u""_s << u" c=\"2\""_s;
     }
-    void wordsAreMarked()
+    void changed_words_are_marked()
     {
         QFETCH(QString, before);
         QFETCH(QString, after);
@@ -82,7 +82,7 @@ private slots:
         QTEST(after.mid(marks.after.start, marks.after.length), "markedAfter");
     }
 
-    void everyNodeHasItsFiles()
+    void tree_groups_changes_by_node_or_by_file()
     {
         SampleWizard sample;
         sample.openChanges();
@@ -99,7 +99,7 @@ private slots:
         QCOMPARE(model.index(0, 0).data(ChangeTreeModel::CountRole).toString(), u"7 nodes"_s);
     }
 
-    void searchLeavesWhatIsAboveAndBelow()
+    void search_keeps_parents_and_children_of_matches()
     {
         SampleWizard sample;
         sample.openChanges();
@@ -119,7 +119,7 @@ private slots:
         QCOMPARE(model.rowCount(model.index(0, 0)), files);
     }
 
-    void theFileThatIsShownStaysWhileItIsFound()
+    void shown_file_stays_selected_while_it_matches_the_search()
     {
         SampleWizard sample;
         sample.openChanges();
@@ -136,7 +136,7 @@ private slots:
         QCOMPARE(file->text(), path);
     }
 
-    void passwordsAreDotsUntilAskedFor()
+    void passwords_are_masked_until_revealed()
     {
         SampleWizard sample;
         sample.driver.session().setSecrets({{kDatabasePasswordName, u"s3cret-of-mysql"_s},
@@ -159,7 +159,7 @@ private slots:
         QVERIFY(!diff->toPlainText().contains(u"s3cret"_s));
     }
 
-    void changesAreGoneThroughFromFileToFile()
+    void next_change_moves_from_file_to_file()
     {
         SampleWizard sample;
         sample.openChanges();
@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(diff->currentChange(), count - 1);
     }
 
-    void aChangeOfThePlanIsShown()
+    void preview_follows_a_plan_change()
     {
         SampleWizard sample;
         sample.openChanges();
@@ -193,7 +193,7 @@ private slots:
         QCOMPARE(tree->model()->rowCount(), 0);
     }
 
-    void missingPasswordsDoNotBlock()
+    void missing_passwords_do_not_block_next()
     {
         SampleWizard sample;
         sample.openChanges();
@@ -204,7 +204,7 @@ private slots:
         QTRY_VERIFY(!sample.driver.find(u"missingPasswords"_s)->isVisible());
     }
 
-    void aMissingPackIsSaidWithTheWayToIt()
+    void missing_pack_is_reported_with_a_button_to_the_start_page()
     {
         SampleWizard sample;
         sample.driver.session().update(u"pack"_s,
@@ -216,7 +216,7 @@ private slots:
         QCOMPARE(sample.driver.find<QPushButton>(u"goToCauseButton"_s)->text(), u"Go to Start"_s);
     }
 
-    void looksAsDrawn()
+    void page_renders_for_screenshots()
     {
         SampleWizard sample;
         sample.openChanges();

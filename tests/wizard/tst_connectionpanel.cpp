@@ -130,7 +130,7 @@ class TestConnectionPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_state_has_its_words()
+    void each_state_has_its_button_and_status_text()
     {
         const Gate gate = std::make_shared<QSemaphore>();
         Window window(u"databases"_s, {mysqlTask(mysqlScript(), gate)});
@@ -164,7 +164,7 @@ private slots:
         window.driver.shot(u"databases-stale"_s);
     }
 
-    void what_the_test_does_not_look_at_leaves_it_alone()
+    void unrelated_plan_change_keeps_the_test_result()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.test();
@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(window.status(), status);
     }
 
-    void stop_ends_at_once()
+    void stop_ends_the_test_immediately()
     {
         Window window(u"databases"_s,
                       {hangingTask(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
@@ -189,14 +189,14 @@ private slots:
         QVERIFY(window.status().startsWith("Stopped at "_L1));
     }
 
-    void nothing_to_test_is_said()
+    void button_is_disabled_when_there_is_nothing_to_test()
     {
         Window window(u"databases"_s, {});
         QVERIFY(!window.driver.find(kButton)->isEnabled());
         QCOMPARE(window.status(), u"Nothing to test"_s);
     }
 
-    void a_missing_password_is_asked_for_data()
+    void missing_password_is_requested_data()
     {
         QTest::addColumn<QString>("step");
         QTest::addColumn<QString>("probe");
@@ -205,7 +205,7 @@ private slots:
         QTest::newRow("Subversion")
             << u"deployment-synchronizer"_s << u"svn"_s << u"svnPasswordEdit"_s;
     }
-    void a_missing_password_is_asked_for()
+    void missing_password_is_requested()
     {
         QFETCH(const QString, step);
         QFETCH(const QString, probe);
@@ -224,7 +224,7 @@ private slots:
         QVERIFY(window.hasResults());
     }
 
-    void ctrl_t_tests_what_the_page_has_data()
+    void ctrl_t_tests_the_connections_of_the_page_data()
     {
         QTest::addColumn<QString>("step");
         QTest::addColumn<QStringList>("probes");
@@ -237,7 +237,7 @@ private slots:
                                   << QStringList{u"databases"_s, u"zookeeper"_s, u"hbase"_s,
                                                  u"hdfs"_s,      u"svn"_s,       u"hosts"_s};
     }
-    void ctrl_t_tests_what_the_page_has()
+    void ctrl_t_tests_the_connections_of_the_page()
     {
         QFETCH(const QString, step);
         QList<ProbeTask> tasks;
@@ -285,7 +285,7 @@ private slots:
         QCOMPARE(created, 1);
     }
 
-    void a_creation_that_fails_is_told()
+    void failed_database_creation_shows_the_error()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.page()->findChild<DatabaseCreation *>()->setCreator(
@@ -298,7 +298,7 @@ private slots:
         QVERIFY(window.hasResults());
     }
 
-    void what_a_server_says_is_never_taken_for_html()
+    void server_messages_are_shown_as_plain_text()
     {
         const QString said = u"<b>bold</b> & <img src='x'>"_s;
         Window window(u"event-store"_s, {memberTask(u"zk1"_s, {{u"Server"_s, Failed, said}})});
@@ -309,7 +309,7 @@ private slots:
         QVERIFY(window.texts().contains(u"zk1:2181: "_s + said));
     }
 
-    void the_setting_goes_to_the_clipboard()
+    void suggested_setting_is_copied_to_the_clipboard()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.test();
@@ -319,7 +319,7 @@ private slots:
         QCOMPARE(window.status(), u"Copied: max_connections = 2200"_s);
     }
 
-    void the_steps_say_what_is_not_proved()
+    void step_summaries_count_untested_and_failed_connections()
     {
         Window window(u"databases"_s,
                       {mysqlTask(mysqlScript()), memberTask(u"zk1"_s, {{u"Session"_s}})});
@@ -337,7 +337,7 @@ private slots:
         QVERIFY(window.driver.isNextEnabled());
     }
 
-    void a_warning_is_counted_with_those_of_the_fields()
+    void test_warning_is_counted_with_the_field_warnings()
     {
         Window window(u"databases"_s, {mysqlTask({{u"Server"_s, Warned, u"Old"_s}})});
         window.driver.session().update(
@@ -348,7 +348,7 @@ private slots:
                  before == 0 ? u"1 warning"_s : u"%1 warnings"_s.arg(before + 1));
     }
 
-    void the_footer_leads_to_the_test()
+    void footer_link_focuses_the_test_button()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.goTo(u"topology"_s);
@@ -359,7 +359,7 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), window.driver.find(u"testAllButton"_s));
     }
 
-    void the_line_that_a_reader_hears_says_what_came_out()
+    void accessible_status_includes_the_test_result()
     {
         Window window(u"databases"_s, {mysqlTask(mysqlScript())});
         window.test();
@@ -369,7 +369,7 @@ private slots:
         QCOMPARE(window.driver.find(kStatus)->accessibleName(), window.status());
     }
 
-    void the_window_closes_at_once_while_tests_run()
+    void window_closes_immediately_while_tests_run()
     {
         QElapsedTimer clock;
         {
@@ -388,7 +388,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 2000);
     }
 
-    void the_end_of_the_page_ends_a_creation()
+    void destroying_the_page_cancels_database_creation()
     {
         QElapsedTimer clock;
         {
@@ -405,7 +405,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 2000);
     }
 
-    void the_event_store_has_a_row_for_each_target()
+    void event_store_has_a_row_for_each_target()
     {
         Window window(
             u"event-store"_s,
@@ -431,7 +431,7 @@ private slots:
         window.driver.shot(u"event-store-tested"_s);
     }
 
-    void an_event_store_on_mysql_is_tested_on_its_page()
+    void mysql_event_store_hides_the_test_button()
     {
         Window window(u"event-store"_s, {mysqlTask(mysqlScript())});
         QVERIFY(window.driver.find(kButton)->isVisible());
@@ -441,7 +441,7 @@ private slots:
         QCOMPARE(ConnectionTests::of(window.driver.session()).counts().running, 0);
     }
 
-    void what_is_wrong_with_names_is_a_issue_of_the_nodes()
+    void host_name_problems_appear_as_node_issues()
     {
         QList<ProbeTask> tasks;
         for (int i = 0; i < 9; ++i)
@@ -462,7 +462,7 @@ private slots:
         window.driver.shot(u"nodes-tested"_s);
     }
 
-    void the_results_are_scrolled_to()
+    void results_are_scrolled_into_view()
     {
         Window window(
             u"deployment-synchronizer"_s,

@@ -57,7 +57,7 @@ class TestConnectionRows : public QObject {
     Q_OBJECT
 
 private slots:
-    void row_of_a_check_says_where_it_stands_data()
+    void check_rows_show_the_state_of_each_check_data()
     {
         QTest::addColumn<TestState>("state");
         QTest::addColumn<QList<ProbeStatus>>("statuses");
@@ -78,7 +78,7 @@ private slots:
             << QStringList{u"warning|warned|A|found 0|20 ms"_s, u"error|failed|B|found 1|20 ms"_s,
                            u"skipped|skipped|C|found 2|"_s};
     }
-    void row_of_a_check_says_where_it_stands()
+    void check_rows_show_the_state_of_each_check()
     {
         QFETCH(const TestState, state);
         QFETCH(const QList<ProbeStatus>, statuses);
@@ -89,7 +89,7 @@ private slots:
         QTEST(lines, "rows");
     }
 
-    void rows_of_a_stale_test_are_rings()
+    void rows_of_a_stale_test_are_marked_outdated()
     {
         ConnectionTest test =
             testOf(mysqlTask({{u"A"_s}, {u"Connections"_s}}), TestState::Done, {Passed, Failed});
@@ -104,7 +104,7 @@ private slots:
         }
     }
 
-    void a_target_has_a_row_for_each_thing_that_is_wrong()
+    void target_has_a_row_for_each_problem()
     {
         const ProbeTask task = memberTask(u"zk1"_s, {{u"A"_s}, {u"B"_s}, {u"C"_s}});
         const auto lines = [&task](TestState state, const QList<ProbeStatus> &statuses) {
@@ -122,7 +122,7 @@ private slots:
                  QStringList{u"running|testing|ZooKeeper|zk1:2181, testing|"_s});
     }
 
-    void many_targets_are_counted_data()
+    void many_targets_are_summarised_as_a_count_data()
     {
         QTest::addColumn<int>("failing");
         QTest::addColumn<QStringList>("texts");
@@ -138,7 +138,7 @@ private slots:
             << QStringList{u"h0:2181: found 0"_s, u"h1:2181: found 0"_s, u"h2:2181: found 0"_s,
                            u"17 similar"_s};
     }
-    void many_targets_are_counted()
+    void many_targets_are_summarised_as_a_count()
     {
         QFETCH(const int, failing);
         QList<ConnectionTest> tests;
@@ -151,20 +151,20 @@ private slots:
         QTEST(texts, "texts");
     }
 
-    void durations_are_short_data()
+    void durations_are_formatted_compactly_data()
     {
         QTest::addColumn<int>("ms");
         QTest::addColumn<QString>("text");
         QTest::newRow("milliseconds") << 38 << u"38 ms"_s;
         QTest::newRow("seconds") << 3000 << u"3.0 s"_s;
     }
-    void durations_are_short()
+    void durations_are_formatted_compactly()
     {
         QFETCH(const int, ms);
         QTEST(durationText(std::chrono::milliseconds(ms)), "text");
     }
 
-    void a_database_that_the_user_may_not_create_is_not_offered()
+    void database_that_the_user_may_not_create_is_not_offered()
     {
         ConnectionTest test = testOf(mysqlTask({{u"Databases"_s}}), TestState::Done, {Failed});
         test.reports[0].facts = {{u"missing"_s, QJsonArray{u"a"_s, u"b"_s}},

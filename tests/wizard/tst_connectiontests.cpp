@@ -69,7 +69,7 @@ class TestConnectionTests : public QObject {
     Q_OBJECT
 
 private slots:
-    void never_tested_is_not_proved()
+    void new_targets_count_as_not_tested()
     {
         Scene scene;
         QCOMPARE(scene.counts().targets, 3);
@@ -79,7 +79,7 @@ private slots:
         QVERIFY(scene.tests().reports().isEmpty());
     }
 
-    void reports_stand_in_the_order_of_the_targets()
+    void reports_are_in_target_order()
     {
         Scene scene;
         scene.test();
@@ -92,7 +92,7 @@ private slots:
         QVERIFY(scene.counts().testedAt.isValid());
     }
 
-    void results_come_as_they_are_made()
+    void results_arrive_while_the_test_runs()
     {
         Scene scene;
         scene.useGate(1);
@@ -107,7 +107,7 @@ private slots:
         QCOMPARE(scene.tests().reports().size(), 2);
     }
 
-    void only_the_probes_asked_for_are_tested()
+    void only_the_requested_probes_run()
     {
         Scene scene;
         scene.test({u"zookeeper"_s});
@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(scene.counts({u"databases"_s}).notPassed, 1);
     }
 
-    void what_a_test_says_counts_data()
+    void counts_follow_the_report_status_data()
     {
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<int>("notProved");
@@ -125,7 +125,7 @@ private slots:
         QTest::newRow("warned is proved") << ProbeStatus::Warned << 0 << 0 << 1;
         QTest::newRow("failed is not proved") << ProbeStatus::Failed << 1 << 1 << 0;
     }
-    void what_a_test_says_counts()
+    void counts_follow_the_report_status()
     {
         QFETCH(const ProbeStatus, status);
         Scene scene;
@@ -137,7 +137,7 @@ private slots:
         QTEST(scene.counts({u"databases"_s}).warned, "warned");
     }
 
-    void a_change_of_what_it_was_made_from_makes_a_test_stale_data()
+    void changing_an_input_makes_its_test_stale_data()
     {
         using Change = std::function<void(PlanSession &)>;
         const auto plan = [](const PlanSession::Change &change) {
@@ -160,7 +160,7 @@ private slots:
         QTest::newRow("the folder of a node")
             << plan([](ClusterPlan &p) { p.nodes[0].home = u"/opt/x"_s; }) << false << false;
     }
-    void a_change_of_what_it_was_made_from_makes_a_test_stale()
+    void changing_an_input_makes_its_test_stale()
     {
         QFETCH(const std::function<void(PlanSession &)>, change);
         Scene scene;
@@ -173,7 +173,7 @@ private slots:
         QCOMPARE(scene.counts().notPassed, expected);
     }
 
-    void undo_makes_a_test_hold_again()
+    void undo_makes_a_stale_test_valid_again()
     {
         Scene scene;
         scene.test();
@@ -185,7 +185,7 @@ private slots:
         QCOMPARE(scene.counts().notPassed, 0);
     }
 
-    void a_host_name_counts_once_it_is_wrong()
+    void host_name_test_counts_only_after_it_fails()
     {
         Scene scene;
         scene.tests().setTaskSource([](const ProbeInput &) {
@@ -199,7 +199,7 @@ private slots:
         QCOMPARE(scene.counts().notPassed, 1);
     }
 
-    void every_test_has_tasks_of_its_own()
+    void every_test_run_creates_new_tasks()
     {
         Scene scene;
         int made = 0;
@@ -214,7 +214,7 @@ private slots:
         QCOMPARE(made, before + 1);
     }
 
-    void what_the_plan_no_longer_has_is_gone()
+    void targets_removed_from_the_plan_are_dropped()
     {
         Scene scene;
         scene.test();
@@ -224,7 +224,7 @@ private slots:
         QCOMPARE(scene.counts().notPassed, 0);
     }
 
-    void another_plan_is_not_tested()
+    void starting_another_plan_clears_the_results()
     {
         Scene scene;
         scene.test();
@@ -233,7 +233,7 @@ private slots:
         QCOMPARE(scene.counts().notPassed, 3);
     }
 
-    void without_its_password_a_probe_is_not_started()
+    void probe_does_not_start_without_its_password()
     {
         Scene scene;
         scene.session.setSecrets({});
@@ -244,7 +244,7 @@ private slots:
         QCOMPARE(scene.counts({u"zookeeper"_s}).notPassed, 0);
     }
 
-    void stop_keeps_what_was_found()
+    void stop_keeps_the_reports_so_far()
     {
         Scene scene;
         scene.useGate(1);
@@ -258,7 +258,7 @@ private slots:
         QVERIFY(!test.hasPassed());
     }
 
-    void start_leaves_alone_what_runs_and_begins_anew_what_has_changed()
+    void start_restarts_a_running_test_only_if_its_input_changed()
     {
         Scene scene;
         scene.useGate(1);
@@ -275,7 +275,7 @@ private slots:
         QVERIFY(!scene.counts().isStale);
     }
 
-    void the_session_ends_at_once_while_tests_run()
+    void session_is_destroyed_immediately_while_tests_run()
     {
         QElapsedTimer clock;
         {

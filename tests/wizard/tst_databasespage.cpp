@@ -77,39 +77,39 @@ class TestDatabasesPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void typing_ChangesThePlan_data();
-    void typing_ChangesThePlan();
-    void typing_IsOneUndoStep();
-    void port_ChangesThePlan();
-    void kindOfServer_BringsWhatIsUsualThere();
-    void oracle_TakesServiceOrSid();
-    void password_GoesIntoTheSecretsOnly();
-    void password_IsShownOnlyByItsEye();
-    void chooseJar_PutsItIntoThePlan();
-    void chooseJar_CancelledChangesNothing();
-    void url_IsTakenApart_data();
-    void url_IsTakenApart();
-    void url_CanBeLeft();
-    void table_SaysWhatGoesWhere();
-    void table_KeepsItsContractWhilePlansChange();
-    void table_ChangesThePlan();
-    void accounts_AreOneForEachDatabase();
-    void localRegistries_LieWhereTheyAreChosen();
-    void secondConnection_HasItsOwnFields();
-    void removedConnection_LeavesItsDatabasesToTheFirst();
-    void firstConnection_TakesItsPasswordAlong();
-    void focusWhere_FindsFieldAndCell_data();
-    void focusWhere_FindsFieldAndCell();
-    void test_SaysWhatIsThere();
-    void failedTest_TellsNothingOfTheDatabases();
-    void connectionWithoutHost_IsNotDone();
-    void emptyHost_IsNoIssueBeforeItWasTouched();
-    void host_HasTheFocusFirst();
-    void sql_HasEveryDatabaseAndIsCopied();
-    void sql_WithoutProductSaysWhy();
+    void typing_changes_the_plan_data();
+    void typing_changes_the_plan();
+    void typing_is_one_undo_step();
+    void port_field_changes_the_plan();
+    void changing_the_database_type_sets_its_defaults();
+    void oracle_accepts_a_service_or_a_sid();
+    void password_is_stored_only_in_the_secrets();
+    void password_is_revealed_only_by_the_eye_button();
+    void chosen_jar_sets_driver_jar_and_class();
+    void cancelled_jar_dialog_changes_nothing();
+    void entered_url_is_split_into_fields_data();
+    void entered_url_is_split_into_fields();
+    void leaving_url_mode_restores_the_fields();
+    void table_shows_name_and_server_of_each_database();
+    void table_model_stays_consistent_when_the_plan_changes();
+    void editing_the_table_changes_the_plan();
+    void each_database_can_have_its_own_user();
+    void local_registries_can_be_embedded_or_on_a_server();
+    void second_connection_has_its_own_fields();
+    void databases_of_a_removed_connection_move_to_the_first();
+    void removing_the_first_connection_removes_its_password();
+    void focus_field_selects_the_tab_widget_and_cell_data();
+    void focus_field_selects_the_tab_widget_and_cell();
+    void test_result_shows_the_state_of_each_database();
+    void failed_test_leaves_the_databases_untested();
+    void connection_without_a_host_is_incomplete();
+    void empty_host_is_not_an_error_until_it_was_edited();
+    void host_field_has_the_initial_focus();
+    void sql_contains_every_database_and_can_be_copied();
+    void sql_is_empty_and_not_copyable_without_a_product();
 };
 
-void TestDatabasesPage::typing_ChangesThePlan_data()
+void TestDatabasesPage::typing_changes_the_plan_data()
 {
     QTest::addColumn<QByteArray>("field");
     QTest::addColumn<QString>("text");
@@ -121,7 +121,7 @@ void TestDatabasesPage::typing_ChangesThePlan_data()
                              << &DatabaseConnection::host;
 }
 
-void TestDatabasesPage::typing_ChangesThePlan()
+void TestDatabasesPage::typing_changes_the_plan()
 {
     QFETCH(const QByteArray, field);
     QFETCH(const QString, text);
@@ -131,7 +131,7 @@ void TestDatabasesPage::typing_ChangesThePlan()
     QCOMPARE(screen.session.plan().connection().*value, text);
 }
 
-void TestDatabasesPage::typing_IsOneUndoStep()
+void TestDatabasesPage::typing_is_one_undo_step()
 {
     Screen screen;
     const ClusterPlan before = screen.session.plan();
@@ -142,14 +142,14 @@ void TestDatabasesPage::typing_IsOneUndoStep()
     QCOMPARE(screen.find<QLineEdit>("mysqlHostEdit")->text(), before.connection().host);
 }
 
-void TestDatabasesPage::port_ChangesThePlan()
+void TestDatabasesPage::port_field_changes_the_plan()
 {
     const Screen screen;
     screen.find<QSpinBox>("mysqlPortEdit")->setValue(3307);
     QCOMPARE(screen.session.plan().connection().port, 3307);
 }
 
-void TestDatabasesPage::kindOfServer_BringsWhatIsUsualThere()
+void TestDatabasesPage::changing_the_database_type_sets_its_defaults()
 {
     Screen screen;
     auto *box = screen.find<QComboBox>("databaseTypeBox");
@@ -175,7 +175,7 @@ void TestDatabasesPage::kindOfServer_BringsWhatIsUsualThere()
     QCOMPARE(box->currentText(), u"MySQL or MariaDB"_s);
 }
 
-void TestDatabasesPage::oracle_TakesServiceOrSid()
+void TestDatabasesPage::oracle_accepts_a_service_or_a_sid()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     changeConnectionType(plan, u"main"_s, typeNamed("oracle"_L1));
@@ -189,7 +189,7 @@ void TestDatabasesPage::oracle_TakesServiceOrSid()
              u"jdbc:oracle:thin:@192.0.2.53:1521:ORCL"_s);
 }
 
-void TestDatabasesPage::password_GoesIntoTheSecretsOnly()
+void TestDatabasesPage::password_is_stored_only_in_the_secrets()
 {
     const Screen screen;
     screen.fill("mysqlPasswordEdit", u"s3cret-pw"_s);
@@ -200,7 +200,7 @@ void TestDatabasesPage::password_GoesIntoTheSecretsOnly()
     QVERIFY(screen.session.secrets().isEmpty());
 }
 
-void TestDatabasesPage::password_IsShownOnlyByItsEye()
+void TestDatabasesPage::password_is_revealed_only_by_the_eye_button()
 {
     const Screen screen;
     auto *password = screen.find<PasswordField>("mysqlPasswordEdit");
@@ -211,7 +211,7 @@ void TestDatabasesPage::password_IsShownOnlyByItsEye()
     QCOMPARE(password->echoMode(), QLineEdit::Password);
 }
 
-void TestDatabasesPage::chooseJar_PutsItIntoThePlan()
+void TestDatabasesPage::chosen_jar_sets_driver_jar_and_class()
 {
     Screen screen;
     screen.dialogs.path = u"/srv/jars/mysql-connector-java-8.0.33.jar"_s;
@@ -222,7 +222,7 @@ void TestDatabasesPage::chooseJar_PutsItIntoThePlan()
              u"JDBC driver mysql-connector-java-8.0.33.jar, in jars"_s);
 }
 
-void TestDatabasesPage::chooseJar_CancelledChangesNothing()
+void TestDatabasesPage::cancelled_jar_dialog_changes_nothing()
 {
     const Screen screen;
     screen.click("mysqlDriverJarButton");
@@ -230,7 +230,7 @@ void TestDatabasesPage::chooseJar_CancelledChangesNothing()
     QVERIFY(!screen.session.isModified());
 }
 
-void TestDatabasesPage::url_IsTakenApart_data()
+void TestDatabasesPage::entered_url_is_split_into_fields_data()
 {
     QTest::addColumn<QString>("url");
     QTest::addColumn<QString>("type");
@@ -253,7 +253,7 @@ void TestDatabasesPage::url_IsTakenApart_data()
                                          << balanced;
 }
 
-void TestDatabasesPage::url_IsTakenApart()
+void TestDatabasesPage::entered_url_is_split_into_fields()
 {
     QFETCH(const QString, url);
     Screen screen;
@@ -274,7 +274,7 @@ void TestDatabasesPage::url_IsTakenApart()
     QVERIFY(screen.session.plan() == before);
 }
 
-void TestDatabasesPage::url_CanBeLeft()
+void TestDatabasesPage::leaving_url_mode_restores_the_fields()
 {
     const Screen screen;
     screen.click("editUrlButton");
@@ -284,7 +284,7 @@ void TestDatabasesPage::url_CanBeLeft()
     QVERIFY(!screen.session.isModified());
 }
 
-void TestDatabasesPage::table_SaysWhatGoesWhere()
+void TestDatabasesPage::table_shows_name_and_server_of_each_database()
 {
     Screen screen;
     QCOMPARE(columnOf(screen, Column::NameColumn),
@@ -305,7 +305,7 @@ void TestDatabasesPage::table_SaysWhatGoesWhere()
     QCOMPARE(screen.page->status().summary, u"MySQL and PostgreSQL"_s);
 }
 
-void TestDatabasesPage::table_KeepsItsContractWhilePlansChange()
+void TestDatabasesPage::table_model_stays_consistent_when_the_plan_changes()
 {
     PlanSession session;
     DatabaseModel model(session);
@@ -319,7 +319,7 @@ void TestDatabasesPage::table_KeepsItsContractWhilePlansChange()
     QCOMPARE(model.rowCount(), 5);
 }
 
-void TestDatabasesPage::table_ChangesThePlan()
+void TestDatabasesPage::editing_the_table_changes_the_plan()
 {
     Screen screen;
     QVERIFY(set(screen, 1, Column::NameColumn, u" registry "_s));
@@ -331,7 +331,7 @@ void TestDatabasesPage::table_ChangesThePlan()
     QCOMPARE(screen.session.plan().databases.registry.name, u"regdb"_s);
 }
 
-void TestDatabasesPage::accounts_AreOneForEachDatabase()
+void TestDatabasesPage::each_database_can_have_its_own_user()
 {
     Screen screen;
     const ClusterPlan before = screen.session.plan();
@@ -356,7 +356,7 @@ void TestDatabasesPage::accounts_AreOneForEachDatabase()
     QVERIFY(screen.session.plan() == before);
 }
 
-void TestDatabasesPage::localRegistries_LieWhereTheyAreChosen()
+void TestDatabasesPage::local_registries_can_be_embedded_or_on_a_server()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     for (NodePlan &node : plan.nodes)
@@ -379,7 +379,7 @@ void TestDatabasesPage::localRegistries_LieWhereTheyAreChosen()
     QVERIFY(screen.session.plan() == plan);
 }
 
-void TestDatabasesPage::secondConnection_HasItsOwnFields()
+void TestDatabasesPage::second_connection_has_its_own_fields()
 {
     Screen screen;
     const auto *tabs = screen.find<QTabBar>("connectionTabs");
@@ -406,7 +406,7 @@ void TestDatabasesPage::secondConnection_HasItsOwnFields()
     QCOMPARE(screen.session.plan().databases.processedData.connection, added.name);
 }
 
-void TestDatabasesPage::removedConnection_LeavesItsDatabasesToTheFirst()
+void TestDatabasesPage::databases_of_a_removed_connection_move_to_the_first()
 {
     Screen screen(planWithTwoServers());
     screen.find<QTabBar>("connectionTabs")->setCurrentIndex(1);
@@ -420,7 +420,7 @@ void TestDatabasesPage::removedConnection_LeavesItsDatabasesToTheFirst()
     QVERIFY(screen.session.plan() == planWithTwoServers());
 }
 
-void TestDatabasesPage::firstConnection_TakesItsPasswordAlong()
+void TestDatabasesPage::removing_the_first_connection_removes_its_password()
 {
     Screen screen(planWithTwoServers());
     const Secrets both{{kDatabasePasswordName, u"first"_s},
@@ -434,7 +434,7 @@ void TestDatabasesPage::firstConnection_TakesItsPasswordAlong()
     QCOMPARE(screen.session.secrets(), both);
 }
 
-void TestDatabasesPage::focusWhere_FindsFieldAndCell_data()
+void TestDatabasesPage::focus_field_selects_the_tab_widget_and_cell_data()
 {
     QTest::addColumn<QString>("where");
     QTest::addColumn<QString>("widget");
@@ -453,7 +453,7 @@ void TestDatabasesPage::focusWhere_FindsFieldAndCell_data()
     add("databases/metrics/name", "databasesTable", 1, 2);
 }
 
-void TestDatabasesPage::focusWhere_FindsFieldAndCell()
+void TestDatabasesPage::focus_field_selects_the_tab_widget_and_cell()
 {
     QFETCH(const QString, where);
     QFETCH(const int, row);
@@ -468,7 +468,7 @@ void TestDatabasesPage::focusWhere_FindsFieldAndCell()
         QCOMPARE(screen.find<PlanTable>("databasesTable")->currentIndex().row(), row);
 }
 
-void TestDatabasesPage::test_SaysWhatIsThere()
+void TestDatabasesPage::test_result_shows_the_state_of_each_database()
 {
     Screen screen;
     const QJsonObject found{{u"present"_s, QJsonArray{u"userdb"_s, u"regdb"_s}},
@@ -496,7 +496,7 @@ void TestDatabasesPage::test_SaysWhatIsThere()
     QTRY_COMPARE(columnOf(screen, Column::StateColumn).first(), u"test outdated"_s);
 }
 
-void TestDatabasesPage::failedTest_TellsNothingOfTheDatabases()
+void TestDatabasesPage::failed_test_leaves_the_databases_untested()
 {
     Screen screen;
     ConnectionTests &tests = ConnectionTests::of(screen.session);
@@ -518,7 +518,7 @@ void TestDatabasesPage::failedTest_TellsNothingOfTheDatabases()
     QCOMPARE(screen.page->status().state, StepState::Warning);
 }
 
-void TestDatabasesPage::connectionWithoutHost_IsNotDone()
+void TestDatabasesPage::connection_without_a_host_is_incomplete()
 {
     const Screen screen;
     QCOMPARE(screen.page->status().state, StepState::Complete);
@@ -529,7 +529,7 @@ void TestDatabasesPage::connectionWithoutHost_IsNotDone()
     QCOMPARE(screen.page->status().state, StepState::Complete);
 }
 
-void TestDatabasesPage::emptyHost_IsNoIssueBeforeItWasTouched()
+void TestDatabasesPage::empty_host_is_not_an_error_until_it_was_edited()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().host.clear();
@@ -544,7 +544,7 @@ void TestDatabasesPage::emptyHost_IsNoIssueBeforeItWasTouched()
     QCOMPARE(countIssues(screen.page->pageIssues()).errors, 1);
 }
 
-void TestDatabasesPage::host_HasTheFocusFirst()
+void TestDatabasesPage::host_field_has_the_initial_focus()
 {
     test::WizardDriver driver(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
     QApplication::setActiveWindow(&driver.wizard());
@@ -554,7 +554,7 @@ void TestDatabasesPage::host_HasTheFocusFirst()
     QVERIFY(driver.wizard().page(u"databases"_s)->isAncestorOf(QApplication::focusWidget()));
 }
 
-void TestDatabasesPage::sql_HasEveryDatabaseAndIsCopied()
+void TestDatabasesPage::sql_contains_every_database_and_can_be_copied()
 {
     Screen screen;
     screen.fill("mysqlPasswordEdit", u"s3cret-pw"_s);
@@ -567,7 +567,7 @@ void TestDatabasesPage::sql_HasEveryDatabaseAndIsCopied()
     QCOMPARE(QGuiApplication::clipboard()->text(), sql);
 }
 
-void TestDatabasesPage::sql_WithoutProductSaysWhy()
+void TestDatabasesPage::sql_is_empty_and_not_copyable_without_a_product()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.product.clear();

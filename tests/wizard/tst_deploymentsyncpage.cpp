@@ -16,20 +16,20 @@ class TestDeploymentSyncPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void chooseNone_HidesWhatSubversionNeeds();
-    void chooseSubversion_LetsTheFirstReceiverCommit();
-    void typing_ChangesThePlan();
-    void password_GoesIntoTheSecretsOnly();
-    void committers_ListReceiversFirst();
-    void keys_ChooseTheCommitter();
-    void jars_AreAddedAndRemoved();
-    void jars_AreAddedOnce();
-    void tab_VisitsTheFieldsFromTopToBottom();
-    void focusWhere_FindsTheField_data();
-    void focusWhere_FindsTheField();
+    void choosing_none_hides_the_subversion_fields();
+    void choosing_subversion_makes_the_first_receiver_commit();
+    void typing_changes_the_plan();
+    void password_is_stored_only_in_the_secrets();
+    void committer_list_has_receivers_first();
+    void arrow_keys_choose_the_committer();
+    void jars_are_added_and_removed();
+    void same_jar_is_added_only_once();
+    void tab_visits_the_fields_from_top_to_bottom();
+    void focus_field_finds_each_field_data();
+    void focus_field_finds_each_field();
 };
 
-void TestDeploymentSyncPage::chooseNone_HidesWhatSubversionNeeds()
+void TestDeploymentSyncPage::choosing_none_hides_the_subversion_fields()
 {
     Screen screen;
     QVERIFY(screen.find<QRadioButton>("svnRadio")->isChecked());
@@ -43,7 +43,7 @@ void TestDeploymentSyncPage::chooseNone_HidesWhatSubversionNeeds()
     QVERIFY(screen.find<QLineEdit>("svnUrlEdit")->isVisible());
 }
 
-void TestDeploymentSyncPage::chooseSubversion_LetsTheFirstReceiverCommit()
+void TestDeploymentSyncPage::choosing_subversion_makes_the_first_receiver_commit()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.deploymentSync = {};
@@ -53,7 +53,7 @@ void TestDeploymentSyncPage::chooseSubversion_LetsTheFirstReceiverCommit()
     QCOMPARE(screen.session.plan().deploymentSync.autoCommitNode, u"receiver2"_s);
 }
 
-void TestDeploymentSyncPage::typing_ChangesThePlan()
+void TestDeploymentSyncPage::typing_changes_the_plan()
 {
     const Screen screen;
     screen.fill("svnUrlEdit", u"https://svn.example.com/x"_s);
@@ -65,7 +65,7 @@ void TestDeploymentSyncPage::typing_ChangesThePlan()
     QVERIFY(!sync.appendTenantId);
 }
 
-void TestDeploymentSyncPage::password_GoesIntoTheSecretsOnly()
+void TestDeploymentSyncPage::password_is_stored_only_in_the_secrets()
 {
     const Screen screen;
     screen.fill("svnPasswordEdit", u"s3cret-pw"_s);
@@ -74,7 +74,7 @@ void TestDeploymentSyncPage::password_GoesIntoTheSecretsOnly()
     QVERIFY(!planToJson(screen.session.plan()).contains("s3cret-pw"));
 }
 
-void TestDeploymentSyncPage::committers_ListReceiversFirst()
+void TestDeploymentSyncPage::committer_list_has_receivers_first()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     std::ranges::reverse(plan.nodes);
@@ -87,14 +87,14 @@ void TestDeploymentSyncPage::committers_ListReceiversFirst()
     QCOMPARE(box->currentText(), u"receiver1"_s);
 }
 
-void TestDeploymentSyncPage::keys_ChooseTheCommitter()
+void TestDeploymentSyncPage::arrow_keys_choose_the_committer()
 {
     const Screen screen;
     QTest::keyClick(screen.find<QComboBox>("committerBox"), Qt::Key_Down);
     QCOMPARE(screen.session.plan().deploymentSync.autoCommitNode, u"receiver2"_s);
 }
 
-void TestDeploymentSyncPage::jars_AreAddedAndRemoved()
+void TestDeploymentSyncPage::jars_are_added_and_removed()
 {
     Screen screen;
     screen.dialogs.path = u"/srv/svnkit.jar"_s;
@@ -112,7 +112,7 @@ void TestDeploymentSyncPage::jars_AreAddedAndRemoved()
     QCOMPARE(list->count(), 1);
 }
 
-void TestDeploymentSyncPage::jars_AreAddedOnce()
+void TestDeploymentSyncPage::same_jar_is_added_only_once()
 {
     Screen screen;
     screen.dialogs.path = u"/srv/svnkit.jar"_s;
@@ -121,7 +121,7 @@ void TestDeploymentSyncPage::jars_AreAddedOnce()
     QCOMPARE(screen.session.plan().deploymentSync.clientJars.size(), 1);
 }
 
-void TestDeploymentSyncPage::tab_VisitsTheFieldsFromTopToBottom()
+void TestDeploymentSyncPage::tab_visits_the_fields_from_top_to_bottom()
 {
     const Screen screen;
     QStringList names;
@@ -135,7 +135,7 @@ void TestDeploymentSyncPage::tab_VisitsTheFieldsFromTopToBottom()
         "svnUserEdit svnPasswordEdit clientJarsList addClientJarButton committerBox downloadJarsButton"_s);
 }
 
-void TestDeploymentSyncPage::focusWhere_FindsTheField_data()
+void TestDeploymentSyncPage::focus_field_finds_each_field_data()
 {
     QTest::addColumn<QString>("where");
     QTest::newRow("url") << u"deploymentSync/url"_s;
@@ -145,7 +145,7 @@ void TestDeploymentSyncPage::focusWhere_FindsTheField_data()
     QTest::newRow("kind") << u"deploymentSync/kind"_s;
 }
 
-void TestDeploymentSyncPage::focusWhere_FindsTheField()
+void TestDeploymentSyncPage::focus_field_finds_each_field()
 {
     QFETCH(const QString, where);
     const Screen screen;

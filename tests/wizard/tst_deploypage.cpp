@@ -81,7 +81,7 @@ class TestDeployPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void bundlesAreThoseOfTheCommand()
+    void bundles_equal_those_from_the_command_line()
     {
         SampleWizard sample;
         const QAbstractItemModelTester tester(
@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(written, filesIn(sample.path(u"cli"_s)));
     }
 
-    void wholePacksAreThoseOfTheCommand()
+    void whole_packs_equal_those_from_the_command_line()
     {
         SampleWizard sample;
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"wizard"_s));
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(filesIn(sample.path(u"wizard"_s)), filesIn(sample.path(u"cli"_s)));
     }
 
-    void wholePacksNeedTheZip()
+    void whole_packs_need_a_zip_as_source()
     {
         SampleWizard sample;
         auto *whole = sample.driver.find<QCheckBox>(u"wholePacksCheck"_s);
@@ -139,7 +139,7 @@ private slots:
         QVERIFY(whole->text().contains(u"requires the pack's zip"_s));
     }
 
-    void theRolloutIsThatOfTheCommandAndNeedsNoPassword()
+    void ansible_export_equals_the_command_line_and_needs_no_password()
     {
         SampleWizard sample;
         sample.driver.click(u"ansibleTargetCheck"_s);
@@ -233,7 +233,7 @@ private slots:
         QVERIFY(QFileInfo::exists(sample.path(u"receiver1.zip~"_s)));
     }
 
-    void missingPasswordsAreAskedFor()
+    void missing_passwords_are_requested()
     {
         SampleWizard sample;
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
@@ -247,7 +247,7 @@ private slots:
         QVERIFY(sample.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
     }
 
-    void aFailureNamesTheFileAndLeavesThePageUsable()
+    void failure_names_the_file_and_leaves_the_page_usable()
     {
         SampleWizard sample;
         QFile inTheWay(sample.path(u"file"_s));
@@ -266,7 +266,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
     }
 
-    void arcTurnsWhileABundleIsPacked()
+    void spinner_animates_while_a_bundle_is_packed()
     {
         // A table of its own: the page sets its rows anew whenever it learns of something.
         DeployModel model(u"Bundle"_s,
@@ -283,7 +283,7 @@ private slots:
         QTRY_VERIFY(counter.paints >= 3);
     }
 
-    void stoppingLeavesNothing()
+    void stopping_leaves_no_output_folder()
     {
         SampleWizard sample;
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
@@ -299,7 +299,7 @@ private slots:
         QVERIFY(sample.page()->isComplete());
     }
 
-    void theFolderIsOpenedAndRemembered()
+    void output_folder_is_opened_and_remembered()
     {
         SampleWizard sample;
         sample.driver.dialogs().path = sample.path(u"out"_s);
@@ -326,7 +326,7 @@ private slots:
         }
     }
 
-    void aChangeOfThePlanMakesTheBundlesOld()
+    void plan_change_marks_the_bundles_as_outdated()
     {
         SampleWizard sample;
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));

@@ -59,7 +59,7 @@ private slots:
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
     }
 
-    void png_is_the_page_at_twice_its_size_on_white()
+    void png_is_double_size_on_a_white_background()
     {
         const QImage image = QImage::fromData(exported(ExportFormat::Png, sheetOf(manyNodes())));
         QCOMPARE(image.size(), QSize(2246, 1588));

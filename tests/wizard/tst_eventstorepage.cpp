@@ -19,29 +19,29 @@ class TestEventStorePage : public QObject {
     Q_OBJECT
 
 private slots:
-    void fields_FollowStoreAndProduct_data();
-    void fields_FollowStoreAndProduct();
-    void chooseMySql_NamesItsDatabase();
-    void chooseMySql_KeepsAGivenName();
-    void quorum_IsAListOfNames();
-    void quorum_KeepsWhatIsBeingTyped();
-    void typing_ChangesThePlan();
-    void hosts_TellWhatUsesThem();
-    void hostWithoutAddress_IsToldAsSuch();
-    void hosts_AreEditedInPlace();
-    void addHost_OpensAnEmptyRow();
-    void removeHosts_TakesTheSelectedRows();
-    void missingNames_AreAdded();
-    void missingNames_LeaveAddressesOut();
-    void paste_AddsAndUpdates();
-    void hostsText_IsRead_data();
-    void hostsText_IsRead();
-    void model_KeepsItsContract();
-    void tab_VisitsTheFieldsFromTopToBottom();
-    void focusWhere_SelectsTheHost();
+    void visible_fields_depend_on_store_and_product_data();
+    void visible_fields_depend_on_store_and_product();
+    void choosing_mysql_sets_a_default_database_name();
+    void choosing_mysql_keeps_an_existing_database_name();
+    void quorum_text_is_split_into_host_names();
+    void reload_keeps_the_quorum_text_being_typed();
+    void typing_changes_the_plan();
+    void hosts_table_shows_the_services_of_each_host();
+    void missing_host_name_or_address_is_reported();
+    void hosts_are_edited_in_place();
+    void add_host_opens_an_empty_row();
+    void remove_deletes_the_selected_hosts();
+    void button_adds_the_missing_host_names();
+    void missing_host_names_exclude_ip_addresses();
+    void paste_adds_and_updates_hosts();
+    void hosts_text_is_parsed_data();
+    void hosts_text_is_parsed();
+    void hosts_model_stays_consistent();
+    void tab_visits_the_fields_from_top_to_bottom();
+    void focus_field_selects_the_host_row();
 };
 
-void TestEventStorePage::fields_FollowStoreAndProduct_data()
+void TestEventStorePage::visible_fields_depend_on_store_and_product_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<bool>("isHBase");
@@ -53,7 +53,7 @@ void TestEventStorePage::fields_FollowStoreAndProduct_data()
     QTest::newRow("MySQL has neither") << u"wso2das-3.0.0"_s << false << false << false;
 }
 
-void TestEventStorePage::fields_FollowStoreAndProduct()
+void TestEventStorePage::visible_fields_depend_on_store_and_product()
 {
     QFETCH(const QString, product);
     QFETCH(const bool, isHBase);
@@ -71,7 +71,7 @@ void TestEventStorePage::fields_FollowStoreAndProduct()
     QCOMPARE(screen.find<QLineEdit>("eventStoreDatabaseEdit")->isVisible(), !isHBase);
 }
 
-void TestEventStorePage::chooseMySql_NamesItsDatabase()
+void TestEventStorePage::choosing_mysql_sets_a_default_database_name()
 {
     Screen screen;
     const ClusterPlan before = screen.session.plan();
@@ -84,7 +84,7 @@ void TestEventStorePage::chooseMySql_NamesItsDatabase()
     QVERIFY(screen.find<QRadioButton>("hbaseRadio")->isChecked());
 }
 
-void TestEventStorePage::chooseMySql_KeepsAGivenName()
+void TestEventStorePage::choosing_mysql_keeps_an_existing_database_name()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.databases.eventStore.name = u"mine"_s;
@@ -93,7 +93,7 @@ void TestEventStorePage::chooseMySql_KeepsAGivenName()
     QCOMPARE(screen.session.plan().databases.eventStore.name, u"mine"_s);
 }
 
-void TestEventStorePage::quorum_IsAListOfNames()
+void TestEventStorePage::quorum_text_is_split_into_host_names()
 {
     const Screen screen;
     screen.fill("zookeeperQuorumEdit", u"zk1,zk2; zk3"_s);
@@ -102,7 +102,7 @@ void TestEventStorePage::quorum_IsAListOfNames()
     QCOMPARE(screen.find<QLineEdit>("zookeeperQuorumEdit")->text(), u"zk1, zk2, zk3"_s);
 }
 
-void TestEventStorePage::quorum_KeepsWhatIsBeingTyped()
+void TestEventStorePage::reload_keeps_the_quorum_text_being_typed()
 {
     const Screen screen;
     auto *edit = screen.find<QLineEdit>("zookeeperQuorumEdit");
@@ -113,7 +113,7 @@ void TestEventStorePage::quorum_KeepsWhatIsBeingTyped()
     QCOMPARE(edit->text(), u"zk1, "_s);
 }
 
-void TestEventStorePage::typing_ChangesThePlan()
+void TestEventStorePage::typing_changes_the_plan()
 {
     const Screen screen;
     screen.fill("hbaseMasterEdit", u"master:16000"_s);
@@ -127,7 +127,7 @@ void TestEventStorePage::typing_ChangesThePlan()
     QCOMPARE(store.zookeeperPort, 2182);
 }
 
-void TestEventStorePage::hosts_TellWhatUsesThem()
+void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
 {
     Screen screen;
     const QAbstractItemModel *model = screen.find<PlanTable>("hostsTable")->model();
@@ -142,7 +142,7 @@ void TestEventStorePage::hosts_TellWhatUsesThem()
     QCOMPARE(model->index(2, 2).data().toString(), u"ZooKeeper, HBase master, NameNode"_s);
 }
 
-void TestEventStorePage::hostWithoutAddress_IsToldAsSuch()
+void TestEventStorePage::missing_host_name_or_address_is_reported()
 {
     Screen screen;
     screen.session.update(u"x"_s, [](ClusterPlan &plan) {
@@ -156,7 +156,7 @@ void TestEventStorePage::hostWithoutAddress_IsToldAsSuch()
                                     u"The address of master1 is missing"_s}));
 }
 
-void TestEventStorePage::hosts_AreEditedInPlace()
+void TestEventStorePage::hosts_are_edited_in_place()
 {
     Screen screen;
     QAbstractItemModel *model = screen.find<PlanTable>("hostsTable")->model();
@@ -169,7 +169,7 @@ void TestEventStorePage::hosts_AreEditedInPlace()
     QCOMPARE(screen.session.plan().hosts[1].name, u"hbase2.example.com"_s);
 }
 
-void TestEventStorePage::addHost_OpensAnEmptyRow()
+void TestEventStorePage::add_host_opens_an_empty_row()
 {
     const Screen screen;
     screen.click("addHostButton");
@@ -181,7 +181,7 @@ void TestEventStorePage::addHost_OpensAnEmptyRow()
     QTRY_COMPARE(screen.session.plan().hosts[3].name, u"slave3"_s);
 }
 
-void TestEventStorePage::removeHosts_TakesTheSelectedRows()
+void TestEventStorePage::remove_deletes_the_selected_hosts()
 {
     Screen screen;
     auto *table = screen.find<PlanTable>("hostsTable");
@@ -197,7 +197,7 @@ void TestEventStorePage::removeHosts_TakesTheSelectedRows()
     QCOMPARE(screen.session.plan().hosts.size(), 2);
 }
 
-void TestEventStorePage::missingNames_AreAdded()
+void TestEventStorePage::button_adds_the_missing_host_names()
 {
     Screen screen;
     auto *button = screen.find<QAbstractButton>("addMissingHostsButton");
@@ -214,7 +214,7 @@ void TestEventStorePage::missingNames_AreAdded()
     QVERIFY(!button->isVisible());
 }
 
-void TestEventStorePage::missingNames_LeaveAddressesOut()
+void TestEventStorePage::missing_host_names_exclude_ip_addresses()
 {
     ClusterPlan plan;
     plan.eventStore.zookeeperQuorum = {u"10.0.0.1"_s, u"zk1"_s};
@@ -224,7 +224,7 @@ void TestEventStorePage::missingNames_LeaveAddressesOut()
     QCOMPARE(missingHostNames(plan, true), QStringList({u"zk1"_s, u"name"_s}));
 }
 
-void TestEventStorePage::paste_AddsAndUpdates()
+void TestEventStorePage::paste_adds_and_updates_hosts()
 {
     Screen screen;
     QGuiApplication::clipboard()->setText(u"10.0.0.1 hbase2.example.com\n10.0.0.2\tnew1\n"_s);
@@ -236,7 +236,7 @@ void TestEventStorePage::paste_AddsAndUpdates()
     QCOMPARE(screen.session.undoStack().count(), 1);
 }
 
-void TestEventStorePage::hostsText_IsRead_data()
+void TestEventStorePage::hosts_text_is_parsed_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("hosts");
@@ -256,7 +256,7 @@ void TestEventStorePage::hostsText_IsRead_data()
     QTest::newRow("no name") << u"10.0.0.1"_s << QStringList{};
 }
 
-void TestEventStorePage::hostsText_IsRead()
+void TestEventStorePage::hosts_text_is_parsed()
 {
     QFETCH(const QString, text);
     QFETCH(const QStringList, hosts);
@@ -266,7 +266,7 @@ void TestEventStorePage::hostsText_IsRead()
     QCOMPARE(found, hosts);
 }
 
-void TestEventStorePage::model_KeepsItsContract()
+void TestEventStorePage::hosts_model_stays_consistent()
 {
     PlanSession session;
     HostsModel model(session);
@@ -280,7 +280,7 @@ void TestEventStorePage::model_KeepsItsContract()
     QCOMPARE(session.plan().hosts[2].name, u"b"_s);
 }
 
-void TestEventStorePage::tab_VisitsTheFieldsFromTopToBottom()
+void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
 {
     const Screen screen;
     QStringList names;
@@ -293,7 +293,7 @@ void TestEventStorePage::tab_VisitsTheFieldsFromTopToBottom()
              "hdfsEdit dfsDataDirEdit hostsTable addHostButton pasteHostsButton"_s);
 }
 
-void TestEventStorePage::focusWhere_SelectsTheHost()
+void TestEventStorePage::focus_field_selects_the_host_row()
 {
     const Screen screen;
     QVERIFY(screen.page->focusField(u"hosts/hbase3.example.com"_s));

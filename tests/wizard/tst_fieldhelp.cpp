@@ -67,7 +67,7 @@ class TestFieldHelp : public QObject {
     Q_OBJECT
 
 private slots:
-    void every_input_is_explained()
+    void every_input_has_help()
     {
         Driver driver;
         int inputs = 0;
@@ -96,7 +96,7 @@ private slots:
         QCOMPARE(lines.join(u' '), field.whatsThis().trimmed());
     }
 
-    void every_column_that_can_be_changed_is_explained()
+    void every_editable_column_has_help()
     {
         Driver driver;
         int tables = 0;
@@ -129,7 +129,7 @@ private slots:
         QVERIFY(!driver.help().contains(u"\nHost: "_s));
     }
 
-    void help_is_shown_as_it_is_written()
+    void help_text_is_shown_verbatim()
     {
         QWidget window;
         window.show();
@@ -169,7 +169,7 @@ private slots:
         QVERIFY(links.size() > 8);
     }
 
-    void field_with_the_focus_comes_first()
+    void focused_field_comes_first_in_the_help()
     {
         Driver driver;
         driver.wizard().goToField(u"cluster/domain"_s);
@@ -177,7 +177,7 @@ private slots:
         QCOMPARE(driver.help().section(u'\n', 1, 1).section(u':', 0, 0), u"Symbolic link"_s);
     }
 
-    void issue_is_read_before_the_help_and_gives_it_back()
+    void issue_replaces_the_accessible_help_until_it_is_fixed()
     {
         Driver driver;
         driver.wizard().goToField(u"cluster/domain"_s);

@@ -51,7 +51,7 @@ class TestForm : public QObject {
     Q_OBJECT
 
 private slots:
-    void typing_changes_the_plan_in_one_step()
+    void typing_changes_the_plan_in_one_undo_step()
     {
         DomainForm under;
         QVERIFY(under.isActive);
@@ -62,7 +62,7 @@ private slots:
         QCOMPARE(under.session.undoStack().count(), 1);
     }
 
-    void label_is_the_buddy_and_the_name()
+    void label_is_buddy_and_accessible_name_of_the_field()
     {
         const DomainForm under;
         QCOMPARE(under.edit->accessibleName(), u"Cluster domain"_s);
@@ -71,7 +71,7 @@ private slots:
             labels, [&](const QLabel *label) { return label->buddy() == under.edit; }));
     }
 
-    void loading_does_not_move_the_cursor_of_a_field_that_shows_its_value()
+    void loading_an_unchanged_value_keeps_the_cursor_position()
     {
         DomainForm under;
         under.edit->setFocus();
@@ -80,7 +80,7 @@ private slots:
         QCOMPARE(under.edit->cursorPosition(), 2);
     }
 
-    void issue_waits_for_the_last_key_and_goes_at_once()
+    void issue_appears_after_a_typing_pause_and_disappears_immediately()
     {
         DomainForm under;
         const QString help = under.edit->accessibleDescription();
@@ -108,7 +108,7 @@ private slots:
         QVERIFY(under.issue->y() > under.edit->y());
     }
 
-    void fix_cures_and_focuses_what_it_changed()
+    void fix_resolves_the_issue_and_focuses_the_changed_field()
     {
         DomainForm under;
         under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
@@ -122,7 +122,7 @@ private slots:
         QVERIFY(under.edit->hasFocus());
     }
 
-    void why_shows_the_fact_behind_the_rule()
+    void why_button_shows_the_fact_behind_the_rule()
     {
         DomainForm under;
         under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
@@ -134,7 +134,7 @@ private slots:
         QVERIFY(text->toPlainText().contains("Read: "_L1));
     }
 
-    void closest_field_takes_the_focus_data()
+    void closest_matching_field_takes_the_focus_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<bool>("isFound");
@@ -142,7 +142,7 @@ private slots:
         QTest::newRow("a key below it") << u"connections/*/host/x"_s << true;
         QTest::newRow("no field at all") << u"nodes/1/port"_s << false;
     }
-    void closest_field_takes_the_focus()
+    void closest_matching_field_takes_the_focus()
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isFound);
@@ -186,7 +186,7 @@ private slots:
         QCOMPARE(session.plan().eventStore.kind, EventStoreKind::Database);
     }
 
-    void number_out_of_range_is_shown_as_it_is()
+    void number_out_of_range_is_shown_unchanged()
     {
         PlanSession session;
         ClusterPlan plan;

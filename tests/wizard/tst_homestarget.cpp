@@ -99,7 +99,7 @@ class TestHomesTarget : public QObject {
     Q_OBJECT
 
 private slots:
-    void homesAreWrittenAsApplyWritesThem()
+    void homes_are_written_as_by_the_apply_command()
     {
         WizardWithHomes sample;
         const QAbstractItemModelTester tester(
@@ -176,7 +176,7 @@ private slots:
         QVERIFY(!sample.page()->holdsWindow());
     }
 
-    void aPlanThatWasOnlyOpenedHasItsWayBack()
+    void reopened_plan_offers_its_backups()
     {
         WizardWithHomes sample;
         sample.givePasswords();
@@ -199,7 +199,7 @@ private slots:
         QVERIFY(sample.difference().contains(u"receiver2"_s));
     }
 
-    void anEditedFileIsToldBeforeItIsPutBack()
+    void edited_file_is_reported_before_a_restore()
     {
         WizardWithHomes sample;
         sample.givePasswords();
@@ -221,7 +221,7 @@ private slots:
         QCOMPARE(readFile(carbon).value(), edited);
     }
 
-    void aRunningServerMustBeConfirmed()
+    void running_server_needs_confirmation()
     {
         DAS_STARTS_PROGRAMS();
         WizardWithHomes sample;
@@ -238,7 +238,7 @@ private slots:
         sample.write();
     }
 
-    void aFileThatChangedSinceItWasReadIsRefused()
+    void file_changed_since_it_was_read_is_refused()
     {
         WizardWithHomes sample;
         sample.givePasswords();
@@ -258,7 +258,7 @@ private slots:
         QVERIFY(readFile(carbon).value().endsWith("<!-- by hand -->\n"));
     }
 
-    void homesOfOtherMachinesAreLeftOut()
+    void homes_on_other_hosts_are_skipped()
     {
         WizardWithHomes sample;
         QVERIFY(QDir(sample.home(u"dashboard"_s)).removeRecursively());
@@ -272,7 +272,7 @@ private slots:
         sample.driver.shot(u"write-homes-elsewhere"_s);
     }
 
-    void aHomeOfAnotherVersionKeepsAllFromBeingWritten()
+    void home_of_another_version_blocks_the_deployment()
     {
         WizardWithHomes sample;
         QVERIFY_OK(writeFile(sample.home(u"indexer1"_s) + u"/bin/version.txt"_s,
@@ -285,7 +285,7 @@ private slots:
         QVERIFY(!sample.page()->isComplete());
     }
 
-    void anInterruptedWriteIsPutBackFirst()
+    void interrupted_deployment_must_be_restored_first()
     {
         WizardWithHomes sample;
         sample.givePasswords();
@@ -304,7 +304,7 @@ private slots:
         QCOMPARE(sample.difference(), QString());
     }
 
-    void theNextStartOffersToPutAnInterruptedWriteBack()
+    void next_start_offers_to_restore_an_interrupted_deployment()
     {
         WizardWithHomes sample;
         sample.givePasswords();
@@ -324,7 +324,7 @@ private slots:
         QVERIFY(sample.driver.dialogs().shown.isEmpty());
     }
 
-    void aWriteUnderWayIsKnownToTheNextStart()
+    void running_deployment_is_recorded_for_the_next_start()
     {
         const QString key = u"write/underWay"_s;
         WizardWithHomes sample;
@@ -336,7 +336,7 @@ private slots:
         QVERIFY(!QSettings().contains(key));
     }
 
-    void stoppingLeavesEveryHomeAsItWas()
+    void stopping_leaves_every_home_unchanged()
     {
         WizardWithHomes sample;
         sample.givePasswords();

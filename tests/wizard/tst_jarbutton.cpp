@@ -12,7 +12,7 @@ class TestJarButton : public QObject {
     Q_OBJECT
 
 private slots:
-    void without_maven_the_download_of_the_user_is_taken()
+    void manually_downloaded_jar_is_used_without_maven()
     {
         qputenv("PATH", "/nowhere");
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);

@@ -132,7 +132,7 @@ class TestKeyboard : public QObject {
 
 private slots:
     void initTestCase();
-    void tab_goes_to_all_that_can_be_clicked();
+    void tab_reaches_every_clickable_widget();
     void focus_is_visible_data();
     void focus_is_visible();
 };
@@ -142,7 +142,7 @@ void TestKeyboard::initTestCase()
     QApplication::setStyle(new AppStyle(u"fusion"_s));
 }
 
-void TestKeyboard::tab_goes_to_all_that_can_be_clicked()
+void TestKeyboard::tab_reaches_every_clickable_widget()
 {
     Driver driver;
     QStringList unreached;

@@ -134,8 +134,8 @@ private slots:
         QVERIFY(seen > 500);
     }
 
-    void texts_have_room_data() { addLanguages(); }
-    void texts_have_room()
+    void translated_texts_are_not_clipped_data() { addLanguages(); }
+    void translated_texts_are_not_clipped()
     {
         QFETCH(QString, code);
         test::PseudoTranslator pseudo;
@@ -155,8 +155,8 @@ private slots:
         report(cut);
     }
 
-    void shortcuts_mean_one_thing_data() { addLanguages(); }
-    void shortcuts_mean_one_thing()
+    void shortcuts_are_unique_on_each_page_data() { addLanguages(); }
+    void shortcuts_are_unique_on_each_page()
     {
         QFETCH(QString, code);
         Walk walk;
@@ -174,7 +174,7 @@ private slots:
         report(shared);
     }
 
-    void language_is_chosen_while_the_window_is_open()
+    void language_can_be_changed_while_the_window_is_open()
     {
         Walk walk;
         WizardWindow window(walk.session);
@@ -202,7 +202,7 @@ private slots:
         QCOMPARE(window.wizard().page(u"nodes"_s)->heading(), heading);
     }
 
-    void unknown_choice_is_english()
+    void unknown_language_falls_back_to_english()
     {
         const test::PrivateSettings settings;
         QSettings().setValue(u"window/language"_s, u"xx"_s);
@@ -210,7 +210,7 @@ private slots:
         QCOMPARE(SetupWizard::tr("Saved"), u"Saved"_s);
     }
 
-    void code_runs_from_the_left_in_every_language()
+    void diff_stays_left_to_right_in_a_right_to_left_language()
     {
         Walk walk;
         QSettings().setValue(u"window/language"_s, u"ar"_s);
@@ -231,7 +231,7 @@ private:
         QTest::addColumn<QString>("code");
         for (const Language &language : languages())
             QTest::newRow(qPrintable(language.code)) << language.code;
-        if (qstrcmp(QTest::currentTestFunction(), "texts_have_room_data") == 0)
+        if (qstrcmp(QTest::currentTestFunction(), "translated_texts_are_not_clipped_data") == 0)
             QTest::newRow("pseudo") << QString();
     }
 };

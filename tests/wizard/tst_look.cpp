@@ -47,7 +47,7 @@ class TestLook : public QObject {
     Q_OBJECT
 
 private slots:
-    void values_keep_their_order_from_right_to_left_data()
+    void values_keep_their_order_in_right_to_left_layouts_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("drawn"); // [ and ] for the signs that isolate
@@ -63,7 +63,7 @@ private slots:
         row(u"\u0641\u064a lib, B 1, 2"_s, u"\u0641\u064a [lib], [B 1, 2]"_s);
         row(u"\u0641\u064a (lib/a.jar): 5"_s, u"\u0641\u064a ([lib/a.jar]): [5]"_s);
     }
-    void values_keep_their_order_from_right_to_left()
+    void values_keep_their_order_in_right_to_left_layouts()
     {
         QFETCH(const QString, text);
         QCOMPARE(withBidiIsolates(text), text);
@@ -73,13 +73,13 @@ private slots:
         QTEST(QString(drawn).replace(QChar(0x2066), u'[').replace(QChar(0x2069), u']'), "drawn");
     }
 
-    void text_colours_can_be_read_data()
+    void text_colours_have_enough_contrast_data()
     {
         QTest::addColumn<QPalette>("palette");
         QTest::newRow("light") << paletteOf(0xeff0f1, 0xffffff, 0x232629);
         QTest::newRow("dark") << paletteOf(0x2a2e32, 0x1b1e20, 0xfcfcfc);
     }
-    void text_colours_can_be_read()
+    void text_colours_have_enough_contrast()
     {
         QFETCH(const QPalette, palette);
         const QColor window = palette.color(QPalette::Window);
@@ -140,7 +140,7 @@ private slots:
         QVERIFY(light != other);
     }
 
-    void arrows_follow_the_direction_of_reading()
+    void arrows_are_mirrored_in_right_to_left_layouts()
     {
         const auto drawn = [](const QString &name) { return icon(name).pixmap(16).toImage(); };
         for (const QString &name : {u"chevronright"_s, u"undo"_s, u"redo"_s, u"chevrondown"_s}) {
@@ -152,7 +152,7 @@ private slots:
         }
     }
 
-    void shortcut_is_no_part_of_a_name()
+    void mnemonic_is_removed_from_a_name()
     {
         QCOMPARE(withoutMnemonic(u"Save &as..."_s), u"Save as..."_s);
         QCOMPARE(withoutMnemonic(u"保存(&S)..."_s), u"保存..."_s);

@@ -61,13 +61,13 @@ class TestMarkdown : public QObject {
     Q_OBJECT
 
 private slots:
-    void value_is_shown_as_it_is_data()
+    void hostile_value_is_rendered_literally_data()
     {
         QTest::addColumn<int>("field");
         for (qsizetype i = 0; i < test::hostileFields().size(); ++i)
             QTest::newRow(test::hostileFields()[i].where) << int(i);
     }
-    void value_is_shown_as_it_is()
+    void hostile_value_is_rendered_literally()
     {
         QFETCH(const int, field);
         const HostileField &hostile = test::hostileFields()[field];
@@ -89,7 +89,7 @@ private slots:
         }
     }
 
-    void text_in_a_table_and_code_in_a_line_are_shown_as_they_are()
+    void table_text_and_inline_code_are_rendered_literally()
     {
         int shown = 0;
         for (const HostileValue &value : test::hostileValues()) {

@@ -15,20 +15,20 @@ class TestNodeRanges : public QObject {
     Q_OBJECT
 
 private slots:
-    void expands_data();
-    void expands();
-    void refuses_data();
-    void refuses();
-    void countsUp_data();
-    void countsUp();
-    void renames_data();
-    void renames();
-    void choosesPorts();
-    void suggestsNode_data();
-    void suggestsNode();
+    void range_expands_to_its_values_data();
+    void range_expands_to_its_values();
+    void invalid_range_is_refused_with_its_position_data();
+    void invalid_range_is_refused_with_its_position();
+    void names_addresses_and_folders_are_incremented_data();
+    void names_addresses_and_folders_are_incremented();
+    void node_id_is_replaced_in_text_data();
+    void node_id_is_replaced_in_text();
+    void nodes_on_one_host_get_free_ports();
+    void suggested_node_is_derived_from_its_neighbour_data();
+    void suggested_node_is_derived_from_its_neighbour();
 };
 
-void TestNodeRanges::expands_data()
+void TestNodeRanges::range_expands_to_its_values_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("values");
@@ -50,7 +50,7 @@ void TestNodeRanges::expands_data()
     QTest::newRow("one number") << u"a[7-7]"_s << QStringList{u"a7"_s};
 }
 
-void TestNodeRanges::expands()
+void TestNodeRanges::range_expands_to_its_values()
 {
     QFETCH(QString, text);
     QFETCH(QStringList, values);
@@ -59,7 +59,7 @@ void TestNodeRanges::expands()
     QCOMPARE(*expanded, values);
 }
 
-void TestNodeRanges::refuses_data()
+void TestNodeRanges::invalid_range_is_refused_with_its_position_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<qsizetype>("position");
@@ -77,7 +77,7 @@ void TestNodeRanges::refuses_data()
         << u"n[1-99999999999]"_s << qsizetype(4) << u"not a number"_s;
 }
 
-void TestNodeRanges::refuses()
+void TestNodeRanges::invalid_range_is_refused_with_its_position()
 {
     QFETCH(QString, text);
     QFETCH(qsizetype, position);
@@ -88,7 +88,7 @@ void TestNodeRanges::refuses()
     QVERIFY2(expanded.error().message.contains(part), qPrintable(expanded.error().message));
 }
 
-void TestNodeRanges::countsUp_data()
+void TestNodeRanges::names_addresses_and_folders_are_incremented_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("next");
@@ -114,7 +114,7 @@ void TestNodeRanges::countsUp_data()
     row("a numbered folder counts", u"/opt/das1"_s, u"/opt/das2"_s, u"/opt/das2"_s, u"/opt/das2"_s);
 }
 
-void TestNodeRanges::countsUp()
+void TestNodeRanges::names_addresses_and_folders_are_incremented()
 {
     QFETCH(QString, text);
     QTEST(incrementedName(text, 1), "next");
@@ -123,7 +123,7 @@ void TestNodeRanges::countsUp()
     QCOMPARE(incrementedName(text, 0), text);
 }
 
-void TestNodeRanges::renames_data()
+void TestNodeRanges::node_id_is_replaced_in_text_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("from");
@@ -144,7 +144,7 @@ void TestNodeRanges::renames_data()
     QTest::newRow("no id") << u"server"_s << QString() << u"b"_s << QString();
 }
 
-void TestNodeRanges::renames()
+void TestNodeRanges::node_id_is_replaced_in_text()
 {
     QFETCH(QString, text);
     QFETCH(QString, from);
@@ -152,7 +152,7 @@ void TestNodeRanges::renames()
     QTEST(withNodeIdReplaced(text, from, to), "result");
 }
 
-void TestNodeRanges::choosesPorts()
+void TestNodeRanges::nodes_on_one_host_get_free_ports()
 {
     const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     FreePorts ports(plan, profileById(plan.product));
@@ -181,7 +181,7 @@ void TestNodeRanges::choosesPorts()
         QVERIFY2(!issue.id.contains("port"_L1), qPrintable(issue.message));
 }
 
-void TestNodeRanges::suggestsNode_data()
+void TestNodeRanges::suggested_node_is_derived_from_its_neighbour_data()
 {
     QTest::addColumn<int>("neighbour");
     QTest::addColumn<QStringList>("values");
@@ -203,7 +203,7 @@ void TestNodeRanges::suggestsNode_data()
     QTest::newRow("nothing to go by") << -1 << QStringList{u"node1"_s, {}, {}, {}, {}, {}};
 }
 
-void TestNodeRanges::suggestsNode()
+void TestNodeRanges::suggested_node_is_derived_from_its_neighbour()
 {
     QFETCH(int, neighbour);
     const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);

@@ -30,26 +30,26 @@ private slots:
     void cleanup() { m_driver.reset(); }
 
     void insert_adds_a_node_below();
-    void keys_duplicate_remove_and_move();
+    void shortcuts_duplicate_remove_and_move_nodes();
     void typing_in_a_selection_changes_all_rows();
     void leaving_an_editor_unchanged_changes_nothing();
     void space_toggles_the_role_of_all_selected_rows();
-    void click_on_a_box_toggles_the_selection();
-    void fill_down_is_one_step();
-    void enter_goes_on_with_the_cell_below();
-    void number_that_is_too_high_is_a_issue();
-    void paste_changes_nothing_before_its_button();
+    void checkbox_click_toggles_the_role_of_all_selected_rows();
+    void fill_down_copies_or_increments_the_first_value();
+    void enter_moves_to_the_cell_below();
+    void port_out_of_range_is_kept_and_disables_next();
+    void paste_changes_nothing_until_it_is_accepted();
     void columns_of_a_paste_can_be_chosen();
-    void one_value_is_pasted_as_it_would_be_typed();
+    void single_value_is_pasted_into_the_current_cell();
     void copied_rows_can_be_pasted();
-    void number_is_dragged_to_reorder();
-    void range_previews_and_adds();
-    void range_says_what_is_wrong();
+    void dragging_a_row_number_reorders_the_nodes();
+    void address_range_is_previewed_and_added();
+    void invalid_range_shows_an_error();
     void views_share_the_selection();
-    void databases_show_where_the_nodes_have_some();
-    void issues_are_fixed_and_gone_to();
-    void issues_leave_the_table_its_rows();
-    void empty_state_ends();
+    void database_column_is_shown_only_when_nodes_have_databases();
+    void issue_selects_its_cell_and_can_be_fixed();
+    void issue_strip_leaves_room_for_the_table();
+    void empty_state_is_shown_only_without_nodes();
     void a_range_adds_two_hundred_nodes_with_unique_names();
 
 private:
@@ -101,7 +101,7 @@ void TestNodesPage::insert_adds_a_node_below()
     QCOMPARE(plan().nodes.size(), 7);
 }
 
-void TestNodesPage::keys_duplicate_remove_and_move()
+void TestNodesPage::shortcuts_duplicate_remove_and_move_nodes()
 {
     table().selectRows({0, 1});
     QTest::keyClick(&table(), Qt::Key_D, Qt::ControlModifier | Qt::ShiftModifier);
@@ -158,7 +158,7 @@ void TestNodesPage::space_toggles_the_role_of_all_selected_rows()
     QVERIFY(!plan().nodes[1].roles.testFlag(Role::Indexer));
 }
 
-void TestNodesPage::click_on_a_box_toggles_the_selection()
+void TestNodesPage::checkbox_click_toggles_the_role_of_all_selected_rows()
 {
     table().selectRows({3, 4});
     QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, middleOf(4, NodeColumn::Dashboard));
@@ -170,7 +170,7 @@ void TestNodesPage::click_on_a_box_toggles_the_selection()
     QCOMPARE(steps().count(), 2);
 }
 
-void TestNodesPage::fill_down_is_one_step()
+void TestNodesPage::fill_down_copies_or_increments_the_first_value()
 {
     table().goToCell(model().cell(2, NodeColumn::Address));
     table().selectionModel()->select(
@@ -183,7 +183,7 @@ void TestNodesPage::fill_down_is_one_step()
     QCOMPARE(plan().nodes[4].ip, u"192.0.2.22"_s);
 }
 
-void TestNodesPage::enter_goes_on_with_the_cell_below()
+void TestNodesPage::enter_moves_to_the_cell_below()
 {
     table().goToCell(model().cell(0, NodeColumn::Address));
     for (const char *address : {"10.0.0.1", "10.0.0.2"}) {
@@ -195,7 +195,7 @@ void TestNodesPage::enter_goes_on_with_the_cell_below()
     QCOMPARE(plan().nodes[1].ip, u"10.0.0.2"_s);
 }
 
-void TestNodesPage::number_that_is_too_high_is_a_issue()
+void TestNodesPage::port_out_of_range_is_kept_and_disables_next()
 {
     table().goToCell(model().cell(0, NodeColumn::Port));
     typeInto(u"99999"_s);
@@ -203,7 +203,7 @@ void TestNodesPage::number_that_is_too_high_is_a_issue()
     QVERIFY(!m_driver->isNextEnabled());
 }
 
-void TestNodesPage::paste_changes_nothing_before_its_button()
+void TestNodesPage::paste_changes_nothing_until_it_is_accepted()
 {
     const ClusterPlan before = plan();
     QApplication::clipboard()->setText(
@@ -256,7 +256,7 @@ void TestNodesPage::columns_of_a_paste_can_be_chosen()
     QCOMPARE(plan().nodes[0].hostName, u"x1"_s);
 }
 
-void TestNodesPage::one_value_is_pasted_as_it_would_be_typed()
+void TestNodesPage::single_value_is_pasted_into_the_current_cell()
 {
     table().goToCell(model().cell(5, NodeColumn::Port));
     QApplication::clipboard()->setText(u"4010"_s);
@@ -277,7 +277,7 @@ void TestNodesPage::copied_rows_can_be_pasted()
     QCOMPARE(plan().nodes[7].ip, plan().nodes[1].ip);
 }
 
-void TestNodesPage::number_is_dragged_to_reorder()
+void TestNodesPage::dragging_a_row_number_reorders_the_nodes()
 {
     QHeaderView *numbers = table().verticalHeader();
     const auto at = [numbers](int row) {
@@ -295,7 +295,7 @@ void TestNodesPage::number_is_dragged_to_reorder()
     QCOMPARE(steps().count(), 1);
 }
 
-void TestNodesPage::range_previews_and_adds()
+void TestNodesPage::address_range_is_previewed_and_added()
 {
     m_driver->click(u"addByRangeButton"_s);
     m_driver->fill(u"rangeAddressesEdit"_s, u"192.0.2.[25-28]"_s);
@@ -323,7 +323,7 @@ void TestNodesPage::range_previews_and_adds()
     QCOMPARE(steps().count(), 1);
 }
 
-void TestNodesPage::range_says_what_is_wrong()
+void TestNodesPage::invalid_range_shows_an_error()
 {
     m_driver->click(u"addByRangeButton"_s);
     const auto *add = m_driver->find<QPushButton>(u"rangeAddButton"_s);
@@ -356,7 +356,7 @@ void TestNodesPage::views_share_the_selection()
     QCOMPARE(table().selectedRows(), (QList<int>{2, 3}));
 }
 
-void TestNodesPage::databases_show_where_the_nodes_have_some()
+void TestNodesPage::database_column_is_shown_only_when_nodes_have_databases()
 {
     table().setView(NodeView::NamesAndFolders);
     const auto isHidden = [this] { return table().isColumnHidden(int(NodeColumn::Database)); };
@@ -372,7 +372,7 @@ void TestNodesPage::databases_show_where_the_nodes_have_some()
     QVERIFY(!isHidden());
 }
 
-void TestNodesPage::issues_are_fixed_and_gone_to()
+void TestNodesPage::issue_selects_its_cell_and_can_be_fixed()
 {
     model().setData(model().cell(1, NodeColumn::Database), plan().nodes[0].database);
     QVERIFY(m_driver->wizard().page(u"nodes"_s)->focusField(u"nodes/1/database"_s));
@@ -390,7 +390,7 @@ void TestNodesPage::issues_are_fixed_and_gone_to()
     QVERIFY(table().hasFocus());
 }
 
-void TestNodesPage::issues_leave_the_table_its_rows()
+void TestNodesPage::issue_strip_leaves_room_for_the_table()
 {
     const auto *strip = m_driver->find(u"nodesFindings"_s);
     m_driver->session().update(u"x"_s, [](ClusterPlan &plan) {
@@ -410,7 +410,7 @@ void TestNodesPage::issues_leave_the_table_its_rows()
     QVERIFY(list->findChildren<QPushButton *>().size() > 1); // each with its fix
 }
 
-void TestNodesPage::empty_state_ends()
+void TestNodesPage::empty_state_is_shown_only_without_nodes()
 {
     ClusterPlan none = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
     none.nodes.clear();

@@ -16,15 +16,15 @@ class TestNodeTableModel : public QObject {
 
 private slots:
     void init();
-    void follows_data();
-    void follows();
+    void model_follows_plan_changes_and_undo_data();
+    void model_follows_plan_changes_and_undo();
     void rows_keep_their_identity_when_moved();
-    void one_changed_value_is_no_reset();
-    void cells_can_be_set();
-    void issues_stand_in_their_cells();
-    void https_is_computed();
-    void edits_fill_and_count_data();
-    void edits_fill_and_count();
+    void changing_one_value_emits_data_changed();
+    void cells_accept_valid_values_and_reject_others();
+    void issues_are_shown_in_their_cells();
+    void https_port_is_computed_from_the_port_offset();
+    void bulk_edits_fill_and_increment_cells_data();
+    void bulk_edits_fill_and_increment_cells();
     void renaming_keeps_the_committing_node();
 
 private:
@@ -46,7 +46,7 @@ void TestNodeTableModel::init()
         m_model.get(), QAbstractItemModelTester::FailureReportingMode::QtTest);
 }
 
-void TestNodeTableModel::follows_data()
+void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<bool>("isReset");
@@ -72,7 +72,7 @@ void TestNodeTableModel::follows_data()
         true);
 }
 
-void TestNodeTableModel::follows()
+void TestNodeTableModel::model_follows_plan_changes_and_undo()
 {
     QFETCH(Change, change);
     QFETCH(bool, isReset);
@@ -109,7 +109,7 @@ void TestNodeTableModel::rows_keep_their_identity_when_moved()
     QVERIFY(!dashboard.isValid());
 }
 
-void TestNodeTableModel::one_changed_value_is_no_reset()
+void TestNodeTableModel::changing_one_value_emits_data_changed()
 {
     const QSignalSpy changes(m_model.get(), &QAbstractItemModel::dataChanged);
     QVERIFY(m_model->setData(m_model->cell(2, NodeColumn::Offset), u"3"_s));
@@ -118,7 +118,7 @@ void TestNodeTableModel::one_changed_value_is_no_reset()
     QCOMPARE(m_model->cell(2, NodeColumn::Offset).data().toString(), u"3"_s);
 }
 
-void TestNodeTableModel::cells_can_be_set()
+void TestNodeTableModel::cells_accept_valid_values_and_reject_others()
 {
     const QModelIndex role = m_model->cell(0, NodeColumn::Analyzer);
     QCOMPARE(role.data(Qt::CheckStateRole).toInt(), int(Qt::Unchecked));
@@ -131,7 +131,7 @@ void TestNodeTableModel::cells_can_be_set()
     QCOMPARE(m_session->undoStack().count(), 1);
 }
 
-void TestNodeTableModel::issues_stand_in_their_cells()
+void TestNodeTableModel::issues_are_shown_in_their_cells()
 {
     const QModelIndex port = m_model->cell(1, NodeColumn::Port);
     QVERIFY(!port.data(NodeTableModel::SeverityRole).isValid());
@@ -148,7 +148,7 @@ void TestNodeTableModel::issues_stand_in_their_cells()
     QVERIFY(!m_model->cellForKey(u"nodes/9/port"_s).isValid());
 }
 
-void TestNodeTableModel::https_is_computed()
+void TestNodeTableModel::https_port_is_computed_from_the_port_offset()
 {
     const QModelIndex https = m_model->cell(2, NodeColumn::Https);
     QCOMPARE(https.data().toString(), u"9443"_s);
@@ -157,7 +157,7 @@ void TestNodeTableModel::https_is_computed()
     QCOMPARE(https.data().toString(), u"9445"_s);
 }
 
-void TestNodeTableModel::edits_fill_and_count_data()
+void TestNodeTableModel::bulk_edits_fill_and_increment_cells_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<NodeColumn>("column");
@@ -201,7 +201,7 @@ void TestNodeTableModel::edits_fill_and_count_data()
         Id, {u"receiver1"_s, u"analyzer1"_s, u"receiver2"_s});
 }
 
-void TestNodeTableModel::edits_fill_and_count()
+void TestNodeTableModel::bulk_edits_fill_and_increment_cells()
 {
     QFETCH(Change, change);
     QFETCH(NodeColumn, column);

@@ -83,22 +83,22 @@ class TestPackChoice : public QObject {
 
 private slots:
     void choosing_a_pack_sets_source_and_product_in_one_step();
-    void typing_a_path_is_one_step();
+    void typing_a_path_is_one_undo_step();
     void zip_can_be_dropped();
     void plan_file_is_not_taken_as_a_pack();
     void sample_pack_is_written_beside_the_plan();
     void sample_pack_without_a_plan_file_goes_to_the_data_folder();
-    void pack_that_is_of_no_use_keeps_next_off_data();
-    void pack_that_is_of_no_use_keeps_next_off();
-    void pack_that_does_not_tell_its_version_is_asked_about();
+    void unusable_pack_disables_next_data();
+    void unusable_pack_disables_next();
+    void pack_without_a_version_asks_for_the_version();
     void missing_pack_is_a_warning();
-    void window_can_close_while_a_missing_pack_is_looked_for();
+    void window_can_close_during_a_pack_survey();
     void pack_of_another_version_offers_its_product();
-    void trace_of_a_server_is_named_data();
-    void trace_of_a_server_is_named();
-    void missing_jars_are_told_where_they_are_chosen();
-    void homes_of_this_machine_are_looked_through();
-    void only_the_last_path_counts();
+    void traces_of_an_earlier_server_run_are_reported_data();
+    void traces_of_an_earlier_server_run_are_reported();
+    void missing_jars_are_reported_at_their_fields();
+    void homes_on_this_computer_are_checked();
+    void only_the_last_chosen_path_is_used();
 };
 
 void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
@@ -120,7 +120,7 @@ void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
     QCOMPARE(driver.session().plan(), before);
 }
 
-void TestPackChoice::typing_a_path_is_one_step()
+void TestPackChoice::typing_a_path_is_one_undo_step()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     const QString folder = samplePackWith(driver.files(), {});
@@ -179,7 +179,7 @@ void TestPackChoice::sample_pack_without_a_plan_file_goes_to_the_data_folder()
     QTRY_COMPARE(driver.session().plan().product, kSamplePackProduct);
 }
 
-void TestPackChoice::pack_that_is_of_no_use_keeps_next_off_data()
+void TestPackChoice::unusable_pack_disables_next_data()
 {
     QTest::addColumn<QString>("versionLine"); // empty: a zip that is none
     QTest::addColumn<QString>("title");
@@ -194,7 +194,7 @@ void TestPackChoice::pack_that_is_of_no_use_keeps_next_off_data()
                                 << u"cannot be opened as a zip"_s;
 }
 
-void TestPackChoice::pack_that_is_of_no_use_keeps_next_off()
+void TestPackChoice::unusable_pack_disables_next()
 {
     QFETCH(const QString, versionLine);
     QFETCH(const QString, title);
@@ -215,7 +215,7 @@ void TestPackChoice::pack_that_is_of_no_use_keeps_next_off()
     QCOMPARE(driver.wizard().page(u"start"_s)->status().state, StepState::Error);
 }
 
-void TestPackChoice::pack_that_does_not_tell_its_version_is_asked_about()
+void TestPackChoice::pack_without_a_version_asks_for_the_version()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     const QString folder = samplePackWith(driver.files(), {});
@@ -241,7 +241,7 @@ void TestPackChoice::missing_pack_is_a_warning()
     QVERIFY(isSeen(driver.find(u"samplePackButton"_s)));
 }
 
-void TestPackChoice::window_can_close_while_a_missing_pack_is_looked_for()
+void TestPackChoice::window_can_close_during_a_pack_survey()
 {
     {
         test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s, u"/nowhere/pack.zip"_s));
@@ -267,7 +267,7 @@ void TestPackChoice::pack_of_another_version_offers_its_product()
     QTRY_VERIFY(seenTexts(driver, u"noticeTitle"_s).isEmpty());
 }
 
-void TestPackChoice::trace_of_a_server_is_named_data()
+void TestPackChoice::traces_of_an_earlier_server_run_are_reported_data()
 {
     QTest::addColumn<QString>("version");
     QTest::addColumn<QStringList>("files");
@@ -288,7 +288,7 @@ void TestPackChoice::trace_of_a_server_is_named_data()
         << u"3.0.0"_s << QStringList{conf + u"etc/hazelcast.xml"_s} << QString();
 }
 
-void TestPackChoice::trace_of_a_server_is_named()
+void TestPackChoice::traces_of_an_earlier_server_run_are_reported()
 {
     QFETCH(const QString, version);
     QFETCH(QStringList, files);
@@ -322,7 +322,7 @@ void TestPackChoice::trace_of_a_server_is_named()
     QCOMPARE(driver.wizard().currentStepId(), u"start"_s);
 }
 
-void TestPackChoice::missing_jars_are_told_where_they_are_chosen()
+void TestPackChoice::missing_jars_are_reported_at_their_fields()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
     driver.fill(u"sourceEdit"_s, samplePackWith(driver.files(), {}));
@@ -339,7 +339,7 @@ void TestPackChoice::missing_jars_are_told_where_they_are_chosen()
     QVERIFY(driver.session().issuesUnder({u"connections/main/driverJar"_s}).isEmpty());
 }
 
-void TestPackChoice::homes_of_this_machine_are_looked_through()
+void TestPackChoice::homes_on_this_computer_are_checked()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.0.0"_s));
     const QString folder =
@@ -362,7 +362,7 @@ void TestPackChoice::homes_of_this_machine_are_looked_through()
     QCOMPARE(rules(), QStringList());
 }
 
-void TestPackChoice::only_the_last_path_counts()
+void TestPackChoice::only_the_last_chosen_path_is_used()
 {
     test::WizardDriver driver(planFor(u"wso2das-3.1.0"_s));
     driver.dialogs().path = samplePackWith(driver.files(), {});

@@ -13,17 +13,17 @@ class TestPastedNodes : public QObject {
 
 private slots:
     void init();
-    void splits_data();
-    void splits();
-    void tellsColumns_data();
-    void tellsColumns();
-    void addressesAlone_GoToTheNodesInOrder();
-    void names_GoToTheNodesOfThatName();
-    void newNode_FollowsItsNameAndTheOthers();
-    void namesThatAreThere_CanBeNewNodes();
-    void nodesOnOneMachine_GetPortsOfTheirOwn();
-    void rowThatDoesNotFit_IsLeftOut_data();
-    void rowThatDoesNotFit_IsLeftOut();
+    void clipboard_text_is_split_into_cells_data();
+    void clipboard_text_is_split_into_cells();
+    void column_meanings_are_detected_data();
+    void column_meanings_are_detected();
+    void addresses_alone_fill_the_nodes_in_order();
+    void rows_update_the_nodes_with_the_same_name();
+    void new_node_derives_its_values_from_its_name_and_other_nodes();
+    void existing_names_can_be_pasted_as_new_nodes();
+    void nodes_on_one_host_get_distinct_ports();
+    void invalid_row_is_skipped_with_a_reason_data();
+    void invalid_row_is_skipped_with_a_reason();
 
 private:
     QList<PastedNode> paste(const QString &text, bool updatesExistingNodes = true)
@@ -44,7 +44,7 @@ void TestPastedNodes::init()
     m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-void TestPastedNodes::splits_data()
+void TestPastedNodes::clipboard_text_is_split_into_cells_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QList<QStringList>>("cells");
@@ -62,13 +62,13 @@ void TestPastedNodes::splits_data()
     QTest::newRow("nothing") << QString() << Cells();
 }
 
-void TestPastedNodes::splits()
+void TestPastedNodes::clipboard_text_is_split_into_cells()
 {
     QFETCH(QString, text);
     QTEST(parseClipboardCells(text), "cells");
 }
 
-void TestPastedNodes::tellsColumns_data()
+void TestPastedNodes::column_meanings_are_detected_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QStringList>("goals");
@@ -93,7 +93,7 @@ void TestPastedNodes::tellsColumns_data()
         << QStringList{u"Roles"_s, u"Address"_s, u"Installation folder"_s};
 }
 
-void TestPastedNodes::tellsColumns()
+void TestPastedNodes::column_meanings_are_detected()
 {
     QFETCH(const QString, text);
     QStringList targets;
@@ -102,7 +102,7 @@ void TestPastedNodes::tellsColumns()
     QTEST(targets, "goals");
 }
 
-void TestPastedNodes::addressesAlone_GoToTheNodesInOrder()
+void TestPastedNodes::addresses_alone_fill_the_nodes_in_order()
 {
     const ClusterPlan before = m_plan;
     for (qsizetype i = 2; i < m_plan.nodes.size(); ++i)
@@ -115,7 +115,7 @@ void TestPastedNodes::addressesAlone_GoToTheNodesInOrder()
     QCOMPARE(m_plan.nodes[6].id, u"dashboard"_s);
 }
 
-void TestPastedNodes::names_GoToTheNodesOfThatName()
+void TestPastedNodes::rows_update_the_nodes_with_the_same_name()
 {
     const QList<PastedNode> nodes = paste(u"Name\tIP\nanalyzer2\t10.0.0.1\nDashboard\t\n"_s);
     QCOMPARE(nodes.size(), 2);
@@ -125,7 +125,7 @@ void TestPastedNodes::names_GoToTheNodesOfThatName()
     QCOMPARE(m_plan.nodes[6], sample.nodes[6]); // what is empty says nothing
 }
 
-void TestPastedNodes::newNode_FollowsItsNameAndTheOthers()
+void TestPastedNodes::new_node_derives_its_values_from_its_name_and_other_nodes()
 {
     paste(u"edge1,yes,no,no,no,10.0.0.1\nindexer3,,,,,10.0.0.2"_s);
     QCOMPARE(m_plan.nodes.size(), 9);
@@ -142,7 +142,7 @@ void TestPastedNodes::newNode_FollowsItsNameAndTheOthers()
     QCOMPARE(m_plan.nodes[9].hostName, u"edge2"_s);
 }
 
-void TestPastedNodes::namesThatAreThere_CanBeNewNodes()
+void TestPastedNodes::existing_names_can_be_pasted_as_new_nodes()
 {
     paste(u"receiver1\treceiver\t10.0.0.1"_s, false);
     QCOMPARE(m_plan.nodes.size(), 8);
@@ -150,7 +150,7 @@ void TestPastedNodes::namesThatAreThere_CanBeNewNodes()
     QCOMPARE(m_plan.nodes[0].ip, u"192.0.2.205"_s);
 }
 
-void TestPastedNodes::nodesOnOneMachine_GetPortsOfTheirOwn()
+void TestPastedNodes::nodes_on_one_host_get_distinct_ports()
 {
     for (NodePlan &node : m_plan.nodes)
         node.ip.clear();
@@ -161,7 +161,7 @@ void TestPastedNodes::nodesOnOneMachine_GetPortsOfTheirOwn()
     QCOMPARE(m_plan.nodes[6].port, 4000);
 }
 
-void TestPastedNodes::rowThatDoesNotFit_IsLeftOut_data()
+void TestPastedNodes::invalid_row_is_skipped_with_a_reason_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("problem");
@@ -173,7 +173,7 @@ void TestPastedNodes::rowThatDoesNotFit_IsLeftOut_data()
         << u"Node\tAddress\nreceiver1\t10.0.0.1\nreceiver1\t10.0.0.2"_s << u"Duplicate name"_s;
 }
 
-void TestPastedNodes::rowThatDoesNotFit_IsLeftOut()
+void TestPastedNodes::invalid_row_is_skipped_with_a_reason()
 {
     QFETCH(const QString, text);
     QFETCH(const QString, problem);

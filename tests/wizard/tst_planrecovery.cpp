@@ -18,7 +18,7 @@ class TestPlanRecovery : public QObject {
     Q_OBJECT
 
 private slots:
-    void changes_are_written_aside_until_they_are_saved()
+    void recovery_file_exists_until_the_plan_is_saved()
     {
         const QTemporaryDir folder;
         PlanSession session;
@@ -32,7 +32,7 @@ private slots:
         QCOMPARE(files(folder), QStringList());
     }
 
-    void what_a_crash_left_behind_is_found_once()
+    void recovery_file_of_a_crash_is_found_until_discarded()
     {
         const QTemporaryDir folder;
         {
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(driver.session().plan().cluster.domain, u"unsaved"_s);
     }
 
-    void file_is_locked_from_the_first_change_on()
+    void recovery_file_is_locked_from_the_first_change()
     {
         const QTemporaryDir folder;
         PlanSession session;
@@ -86,7 +86,7 @@ private slots:
         QVERIFY(!lock.tryLock(0));
     }
 
-    void damaged_file_is_passed_over()
+    void damaged_recovery_file_is_ignored()
     {
         const QTemporaryDir folder;
         QVERIFY(writeFile(folder.filePath(u"recovery-1.json"_s), "{\"plan\":", kPrivateFile)

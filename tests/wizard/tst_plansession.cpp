@@ -30,7 +30,7 @@ class TestPlanSession : public QObject {
     Q_OBJECT
 
 private slots:
-    void third_node_makes_a_pair_custom()
+    void third_node_changes_the_pattern_to_custom()
     {
         PlanSession session;
         session.start(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
@@ -40,7 +40,7 @@ private slots:
         QCOMPARE(session.plan().pattern, Pattern::MinimumHa);
     }
 
-    void change_is_announced_and_undone()
+    void change_emits_a_signal_and_can_be_undone()
     {
         PlanSession session;
         QSignalSpy changed(&session, &PlanSession::planChanged);
@@ -53,7 +53,7 @@ private slots:
         QCOMPARE(changed.count(), 2);
     }
 
-    void change_to_the_same_is_none()
+    void setting_the_same_value_emits_no_change()
     {
         PlanSession session;
         QSignalSpy changed(&session, &PlanSession::planChanged);
@@ -62,7 +62,7 @@ private slots:
         QVERIFY(!session.isModified());
     }
 
-    void typing_is_one_step_until_the_field_is_left()
+    void typing_is_one_undo_step_until_the_field_is_left()
     {
         PlanSession session;
         setDomain(session, u"a"_s, u"cluster/domain"_s);
@@ -77,7 +77,7 @@ private slots:
         QCOMPARE(session.plan().cluster.domain, QString());
     }
 
-    void typing_back_to_the_start_leaves_nothing_to_undo()
+    void retyping_the_original_value_leaves_nothing_to_undo()
     {
         PlanSession session;
         setDomain(session, u"a"_s, u"cluster/domain"_s);
@@ -86,7 +86,7 @@ private slots:
         QVERIFY(!session.isModified());
     }
 
-    void other_fields_do_not_merge()
+    void edits_of_different_fields_are_separate_undo_steps()
     {
         PlanSession session;
         setDomain(session, u"a"_s, u"cluster/domain"_s);
@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(session.undoStack().undoText(), issues.first().fix.label);
     }
 
-    void nothing_is_found_before_the_check()
+    void deferred_check_reports_no_issues_until_it_runs()
     {
         PlanSession session;
         session.checkLater();
@@ -123,7 +123,7 @@ private slots:
         QCOMPARE(changed.count(), 1);
     }
 
-    void value_that_nobody_has_given_yet_is_no_mistake()
+    void value_not_yet_entered_is_missing_and_not_an_error()
     {
         PlanSession session;
         session.start(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
@@ -149,7 +149,7 @@ private slots:
         QCOMPARE(session.issuesUnder({u"nodes/0/ip"_s}).size(), 1);
     }
 
-    void derived_values_follow_until_somebody_gives_them()
+    void derived_values_update_until_they_are_edited()
     {
         PlanSession session;
         session.start(startPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
@@ -177,7 +177,7 @@ private slots:
         QCOMPARE(first().home, u"/opt/wso2das-3.1.0"_s);
     }
 
-    void derived_values_follow_after_the_plan_was_opened_again()
+    void derived_values_still_update_after_reopening_the_plan()
     {
         const test::PrivateSettings settings;
         const QString path = settings.path(u"orders.dasplan"_s);
@@ -210,7 +210,7 @@ private slots:
         QVERIFY(!session.follows());
     }
 
-    void nothing_follows_in_a_plan_from_a_file()
+    void values_are_not_derived_in_a_plan_from_a_file()
     {
         const test::PrivateSettings settings;
         PlanSession session;
@@ -220,7 +220,7 @@ private slots:
         QCOMPARE(session.plan().nodes[0].home, plan.nodes[0].home); // it is there
     }
 
-    void new_plan_takes_the_jars_that_are_there()
+    void new_plan_uses_the_jars_found_on_this_computer()
     {
         PlanSession session;
         session.start(startPlan(Pattern::FullyDistributed, false, u"wso2das-3.0.0"_s));
@@ -236,7 +236,7 @@ private slots:
         QVERIFY(session.plan().connection().driverJar.isEmpty()); // somebody does not want it
     }
 
-    void first_save_names_the_domain()
+    void first_save_derives_the_domain_from_the_file_name()
     {
         const test::PrivateSettings settings;
         PlanSession session;
@@ -248,7 +248,7 @@ private slots:
         QCOMPARE(session.plan().cluster.domain, u"orders-cluster.das.domain"_s);
     }
 
-    void plan_from_a_file_hides_nothing()
+    void plan_from_a_file_shows_missing_values_as_errors()
     {
         PlanSession session;
         session.start(startPlan(Pattern::FullyDistributed, false, defaultProductId()), false,
@@ -257,7 +257,7 @@ private slots:
         QVERIFY(countIssues(session.issues()).errors > 0);
     }
 
-    void prefix_is_a_whole_key_data()
+    void prefix_matches_only_whole_key_segments_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<bool>("isUnderMysql");
@@ -266,7 +266,7 @@ private slots:
         QTest::newRow("another key that begins so") << u"mysqlx/host"_s << false;
         QTest::newRow("empty") << QString() << false;
     }
-    void prefix_is_a_whole_key()
+    void prefix_matches_only_whole_key_segments()
     {
         QFETCH(const QString, where);
         QFETCH(const bool, isUnderMysql);
@@ -294,7 +294,7 @@ private slots:
         QVERIFY(!other.undoStack().canUndo());
     }
 
-    void typing_after_saving_is_a_change_of_its_own()
+    void typing_after_saving_is_a_separate_undo_step()
     {
         const QTemporaryDir folder;
         PlanSession session;
@@ -306,7 +306,7 @@ private slots:
         QVERIFY(!session.isModified());
     }
 
-    void plan_that_cannot_be_read_leaves_the_session_alone()
+    void unreadable_plan_leaves_the_session_unchanged()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"broken.dasplan"_s);
@@ -328,7 +328,7 @@ private slots:
         QVERIFY(session.filePath().isEmpty());
     }
 
-    void secrets_stay_in_memory()
+    void secrets_are_not_saved_with_the_plan()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
@@ -359,7 +359,7 @@ private slots:
         QVERIFY(session.isVisited(u"cluster"_s));
     }
 
-    void relative_path_counts_from_the_plan_file()
+    void relative_path_is_resolved_against_the_plan_file()
     {
         PlanSession session;
         QCOMPARE(session.resolved(u"a.zip"_s), u"a.zip"_s);

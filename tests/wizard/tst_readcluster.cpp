@@ -79,7 +79,7 @@ private slots:
         QVERIFY2(run.exitCode == 0, run.err.constData());
     }
 
-    void homes_become_a_plan_that_is_not_saved()
+    void imported_homes_become_an_unsaved_plan()
     {
         WizardDriver driver(begun());
         driver.click(u"readClusterButton"_s);
@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(taken->index(0, 3).data().toString(), u"axis2.xml"_s);
     }
 
-    void folder_of_homes_stands_for_them()
+    void parent_folder_adds_all_homes_in_it()
     {
         WizardDriver driver(begun());
         driver.click(u"readClusterButton"_s);
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(driver.find<QPushButton>(u"readHomesButton"_s)->text(), u"Import 7 nodes"_s);
     }
 
-    void what_disagrees_is_listed_with_its_place()
+    void mismatch_is_listed_with_file_and_line()
     {
         const QString home = m_plan.nodes[3].home;
         const Result<QByteArray> before = readFile(home + kAxis2);
@@ -162,7 +162,7 @@ private slots:
         QVERIFY(!driver.find(u"readingFindings"_s)->isVisible());
     }
 
-    void folder_that_is_no_home_is_named()
+    void folder_that_is_not_a_home_is_reported()
     {
         WizardDriver driver(begun());
         const ClusterPlan before = driver.session().plan();
@@ -177,7 +177,7 @@ private slots:
         QCOMPARE(driver.session().plan(), before);
     }
 
-    void folders_come_by_drop_and_go_by_key()
+    void folders_are_added_by_drop_and_removed_by_delete_key()
     {
         WizardDriver driver(begun());
         drop(driver.wizard().page(u"start"_s),
@@ -194,7 +194,7 @@ private slots:
         QVERIFY(!list->isVisible());
     }
 
-    void enter_reads_and_does_not_go_on()
+    void enter_imports_and_stays_on_the_page()
     {
         WizardDriver driver(begun());
         driver.click(u"readClusterButton"_s);
@@ -205,7 +205,7 @@ private slots:
         QCOMPARE(driver.step(), u"start"_s);
     }
 
-    void plan_with_changes_is_kept_if_the_user_says_so()
+    void modified_plan_is_kept_if_the_user_cancels()
     {
         WizardDriver driver(begun());
         driver.click(u"minimum-haRadio"_s);
@@ -218,7 +218,7 @@ private slots:
         QVERIFY(!driver.find(u"reading"_s)->isVisible());
     }
 
-    void a_fix_is_a_button()
+    void fix_button_applies_the_fix()
     {
         const QString file = m_plan.nodes[5].home + kAxis2;
         const QByteArray before = readFile(file).value();
@@ -241,7 +241,7 @@ private slots:
         QCOMPARE(list->rows().size(), count - 1);
     }
 
-    void issues_go_with_the_plan()
+    void import_issues_are_cleared_with_a_new_plan()
     {
         WizardDriver driver(begun());
         read(driver, homesOf(m_plan));

@@ -55,19 +55,19 @@ class TestRememberedPasswords : public QObject {
     Q_OBJECT
 
 private slots:
-    void without_a_ring_there_is_no_box();
-    void the_ring_fills_both_pages();
-    void what_is_typed_wins();
-    void another_account_is_looked_up_and_never_gets_this_password();
-    void another_plan_is_looked_up_anew();
-    void nothing_is_kept_unasked();
-    void the_box_keeps_and_deletes();
-    void a_remembered_password_is_kept_up_to_date();
-    void a_refusal_is_told();
-    void the_answer_for_a_session_that_is_gone_is_dropped();
+    void remember_checkbox_is_hidden_without_a_keyring();
+    void keyring_fills_the_passwords_of_both_pages();
+    void typed_password_takes_precedence_over_the_keyring();
+    void changing_host_or_user_looks_up_its_own_password();
+    void new_plan_looks_up_the_password_again();
+    void password_is_not_stored_unless_requested();
+    void checkbox_stores_and_deletes_the_password();
+    void remembered_password_is_kept_up_to_date();
+    void locked_keyring_is_reported();
+    void reply_for_a_destroyed_session_is_ignored();
 };
 
-void TestRememberedPasswords::without_a_ring_there_is_no_box()
+void TestRememberedPasswords::remember_checkbox_is_hidden_without_a_keyring()
 {
     const PageOnScreen<DatabasesPage> alone;
     QVERIFY(!alone.find<QCheckBox>("mysqlRememberCheck")->isVisible());
@@ -76,7 +76,7 @@ void TestRememberedPasswords::without_a_ring_there_is_no_box()
     QVERIFY(absent.says(u"is not saved"_s));
 }
 
-void TestRememberedPasswords::the_ring_fills_both_pages()
+void TestRememberedPasswords::keyring_fills_the_passwords_of_both_pages()
 {
     const DatabasesScene databases({{kMysqlKey, u"s3cret"_s}, {kSvnKey, u"other"_s}});
     QCOMPARE(databases.screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"s3cret"_s);
@@ -88,7 +88,7 @@ void TestRememberedPasswords::the_ring_fills_both_pages()
     QVERIFY(sync.screen.find<QCheckBox>("svnRememberCheck")->isChecked());
 }
 
-void TestRememberedPasswords::what_is_typed_wins()
+void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
 {
     FakeKeyring ring;
     ring.entries = {{kMysqlKey, u"s3cret"_s}};
@@ -100,7 +100,7 @@ void TestRememberedPasswords::what_is_typed_wins()
     QCOMPARE(ring.entries.value(kMysqlKey), u"s3cret"_s);
 }
 
-void TestRememberedPasswords::another_account_is_looked_up_and_never_gets_this_password()
+void TestRememberedPasswords::changing_host_or_user_looks_up_its_own_password()
 {
     const DatabasesScene databases(
         {{kMysqlKey, u"s3cret"_s}, {u"mysql://root@db2:3306"_s, u"two"_s}});
@@ -116,7 +116,7 @@ void TestRememberedPasswords::another_account_is_looked_up_and_never_gets_this_p
     QVERIFY(!databases.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
 
-void TestRememberedPasswords::another_plan_is_looked_up_anew()
+void TestRememberedPasswords::new_plan_looks_up_the_password_again()
 {
     DatabasesScene databases({{kMysqlKey, u"s3cret"_s}});
     databases.screen.session.start(databases.screen.session.plan());
@@ -125,7 +125,7 @@ void TestRememberedPasswords::another_plan_is_looked_up_anew()
     QCOMPARE(databases.databasePassword(), u"s3cret"_s);
 }
 
-void TestRememberedPasswords::nothing_is_kept_unasked()
+void TestRememberedPasswords::password_is_not_stored_unless_requested()
 {
     const DatabasesScene databases;
     const auto *box = databases.screen.find<QCheckBox>("mysqlRememberCheck");
@@ -136,7 +136,7 @@ void TestRememberedPasswords::nothing_is_kept_unasked()
     QVERIFY(databases.ring.entries.isEmpty());
 }
 
-void TestRememberedPasswords::the_box_keeps_and_deletes()
+void TestRememberedPasswords::checkbox_stores_and_deletes_the_password()
 {
     const DatabasesScene databases;
     databases.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
@@ -151,7 +151,7 @@ void TestRememberedPasswords::the_box_keeps_and_deletes()
     QCOMPARE(databases.databasePassword(), u"s3cret"_s);
 }
 
-void TestRememberedPasswords::a_remembered_password_is_kept_up_to_date()
+void TestRememberedPasswords::remembered_password_is_kept_up_to_date()
 {
     const DatabasesScene databases({{kMysqlKey, u"s3cret"_s}});
     databases.screen.fill("mysqlPasswordEdit", u"new"_s);
@@ -162,7 +162,7 @@ void TestRememberedPasswords::a_remembered_password_is_kept_up_to_date()
     QVERIFY(databases.ring.entries.isEmpty());
 }
 
-void TestRememberedPasswords::a_refusal_is_told()
+void TestRememberedPasswords::locked_keyring_is_reported()
 {
     const DatabasesScene databases({}, KeyringReply::Denied);
     databases.screen.fill("mysqlPasswordEdit", u"s3cret"_s);
@@ -172,7 +172,7 @@ void TestRememberedPasswords::a_refusal_is_told()
     QVERIFY(!databases.screen.find<QCheckBox>("mysqlRememberCheck")->isChecked());
 }
 
-void TestRememberedPasswords::the_answer_for_a_session_that_is_gone_is_dropped()
+void TestRememberedPasswords::reply_for_a_destroyed_session_is_ignored()
 {
     FakeKeyring ring;
     {

@@ -197,7 +197,7 @@ private slots:
         QVERIFY(!QFile::exists(window.path(u"connected"_s)));
     }
 
-    void nodesAreLookedAtRolledOutAndPutBack()
+    void nodes_are_checked_deployed_and_restored()
     {
         WizardWithAnsible sample;
         const QAbstractItemModelTester tester(
@@ -229,7 +229,7 @@ private slots:
         QTRY_VERIFY(!sample.page()->blocksNavigation());
     }
 
-    void newHostsAreTrustedTogether()
+    void new_hosts_are_trusted_together()
     {
         WizardWithAnsible sample;
         sample.givePasswords();
@@ -250,7 +250,7 @@ private slots:
         QCOMPARE(readFile(sample.path(u"known"_s)).value().count(" ssh-ed25519 a2V5\n"), 2);
     }
 
-    void nodesThatCannotBeReachedAreLeftOut()
+    void unreachable_nodes_can_be_skipped()
     {
         WizardWithAnsible sample;
         sample.givePasswords();
@@ -276,7 +276,7 @@ private slots:
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Deploy to 5 nodes"_s);
     }
 
-    void nodesThatAreNotReadyAreAskedAbout()
+    void deploying_to_unready_nodes_needs_confirmation()
     {
         WizardWithAnsible sample;
         sample.givePasswords();
@@ -300,7 +300,7 @@ private slots:
                                   test::kComputing);
     }
 
-    void aPlanThatWasRolledOutNeedsNoStepsAndHasItsWayBack()
+    void deployed_plan_skips_the_runbook_and_offers_a_restore()
     {
         WizardWithAnsible sample;
         const auto nextSteps = [&sample] {
@@ -333,7 +333,7 @@ private slots:
         QVERIFY(nextSteps().state != StepState::NotNeeded);
     }
 
-    void failureNamesTheNodeAndNextGoesOnFromThere()
+    void failure_names_the_node_and_next_resumes_there()
     {
         WizardWithAnsible sample;
         sample.givePasswords();
@@ -362,7 +362,7 @@ private slots:
                                   test::kComputing);
     }
 
-    void stopLeavesWhatRuns()
+    void stop_leaves_started_nodes_running()
     {
         WizardWithAnsible sample;
         sample.givePasswords();
@@ -384,7 +384,7 @@ private slots:
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from receiver2"_s);
     }
 
-    void theNextStartTellsOfARolloutWhoseWindowEnded()
+    void next_start_reports_an_interrupted_deployment()
     {
         WizardWithAnsible sample;
         const QString plan = sample.path(u"sample.dasplan"_s);
@@ -413,7 +413,7 @@ private slots:
         QCOMPARE(sample.driver.step(), u"start"_s);
     }
 
-    void serversThatRunChangeOnlyOnceTheirOrderWasShown()
+    void running_servers_change_only_after_the_order_is_shown()
     {
         WizardWithAnsible sample;
         sample.givePasswords();
@@ -477,7 +477,7 @@ private slots:
                  qPrintable(end->warning));
     }
 
-    void withoutAnsibleItSaysHowToInstallIt()
+    void missing_ansible_shows_how_to_install_it()
     {
         WizardWithAnsible sample;
         sample.seeAll();

@@ -84,24 +84,24 @@ class TestRunbookPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void steps_follow_the_order_of_start_data();
-    void steps_follow_the_order_of_start();
-    void first_step_names_what_the_bundles_do_not_bring();
-    void every_command_stands_in_the_runbook();
+    void steps_follow_the_start_order_data();
+    void steps_follow_the_start_order();
+    void first_step_lists_what_the_bundles_do_not_contain();
+    void every_command_appears_in_the_runbook();
     void dashboard_of_3_0_0_needs_no_flags();
-    void step_that_is_not_needed_is_left_out();
-    void button_copies_the_command_and_says_so();
+    void unneeded_step_is_omitted();
+    void button_copies_the_command_and_confirms_it();
     void runbook_is_copied_and_saved();
-    void long_list_of_nodes_is_one_text();
-    void page_without_nodes_leads_to_them();
+    void long_node_list_is_shown_as_one_text_block();
+    void page_without_nodes_links_to_the_nodes_page();
     void page_follows_the_plan();
     void one_step_is_open_at_a_time();
-    void keys_go_through_the_steps();
-    void ticks_stay_with_the_plan();
-    void each_step_is_ticked_by_itself();
+    void steps_can_be_operated_by_keyboard();
+    void checked_steps_are_remembered_per_plan();
+    void each_step_is_checked_independently();
 };
 
-void TestRunbookPage::steps_follow_the_order_of_start_data()
+void TestRunbookPage::steps_follow_the_start_order_data()
 {
     QTest::addColumn<Pattern>("pattern");
     QTest::addColumn<QStringList>("starts");
@@ -113,7 +113,7 @@ void TestRunbookPage::steps_follow_the_order_of_start_data()
         << Pattern::MinimumHa << QStringList{u"Start the nodes, node1 first"_s};
 }
 
-void TestRunbookPage::steps_follow_the_order_of_start()
+void TestRunbookPage::steps_follow_the_start_order()
 {
     QFETCH(const Pattern, pattern);
     QFETCH(const QStringList, starts);
@@ -126,7 +126,7 @@ void TestRunbookPage::steps_follow_the_order_of_start()
     QCOMPARE(found, starts);
 }
 
-void TestRunbookPage::first_step_names_what_the_bundles_do_not_bring()
+void TestRunbookPage::first_step_lists_what_the_bundles_do_not_contain()
 {
     ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed);
     const QString driver = u"MySQL Connector/J in repository/components/lib"_s;
@@ -136,7 +136,7 @@ void TestRunbookPage::first_step_names_what_the_bundles_do_not_bring()
     QVERIFY(stepsOf(plan).first().text.contains(u"JDK 7 or 8"_s));
 }
 
-void TestRunbookPage::every_command_stands_in_the_runbook()
+void TestRunbookPage::every_command_appears_in_the_runbook()
 {
     for (const ProductProfile &profile : builtInProfiles()) {
         const ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed, profile.id);
@@ -165,7 +165,7 @@ void TestRunbookPage::dashboard_of_3_0_0_needs_no_flags()
     QCOMPARE(step->commands, expected);
 }
 
-void TestRunbookPage::step_that_is_not_needed_is_left_out()
+void TestRunbookPage::unneeded_step_is_omitted()
 {
     ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed);
     const QList<RunbookStep> steps = stepsOf(plan);
@@ -184,7 +184,7 @@ void TestRunbookPage::step_that_is_not_needed_is_left_out()
     QVERIFY(encrypt < stepCalled(vaultSteps, u"Start the receivers"_s));
 }
 
-void TestRunbookPage::button_copies_the_command_and_says_so()
+void TestRunbookPage::button_copies_the_command_and_confirms_it()
 {
     test::WizardDriver driver(samplePlanOf(Pattern::FullyDistributed));
     QVERIFY(goToPage(driver));
@@ -218,7 +218,7 @@ void TestRunbookPage::runbook_is_copied_and_saved()
     QVERIFY(driver.dialogs().shown.join(u' ').contains(u"The runbook was not saved"_s));
 }
 
-void TestRunbookPage::long_list_of_nodes_is_one_text()
+void TestRunbookPage::long_node_list_is_shown_as_one_text_block()
 {
     ClusterPlan plan = samplePlanOf(Pattern::FullyDistributed);
     const NodePlan receiver = plan.nodes.first();
@@ -237,7 +237,7 @@ void TestRunbookPage::long_list_of_nodes_is_one_text()
     QVERIFY((*found)->toPlainText().contains(u"# receiver40\n"_s));
 }
 
-void TestRunbookPage::page_without_nodes_leads_to_them()
+void TestRunbookPage::page_without_nodes_links_to_the_nodes_page()
 {
     test::WizardDriver driver(startPlan(Pattern::Custom, false, u"wso2das-3.0.0"_s));
     QVERIFY(goToPage(driver));
@@ -275,7 +275,7 @@ void TestRunbookPage::one_step_is_open_at_a_time()
     QCOMPARE(driver.wizard().page(u"next-steps"_s)->status().summary, u"1 of 12 done"_s);
 }
 
-void TestRunbookPage::keys_go_through_the_steps()
+void TestRunbookPage::steps_can_be_operated_by_keyboard()
 {
     test::WizardDriver driver(samplePlanOf(Pattern::FullyDistributed));
     QVERIFY(goToPage(driver));
@@ -292,7 +292,7 @@ void TestRunbookPage::keys_go_through_the_steps()
     QCOMPARE(QApplication::focusWidget(), first);
 }
 
-void TestRunbookPage::ticks_stay_with_the_plan()
+void TestRunbookPage::checked_steps_are_remembered_per_plan()
 {
     test::WizardDriver driver(samplePlanOf(Pattern::FullyDistributed));
     QVERIFY(goToPage(driver));
@@ -308,7 +308,7 @@ void TestRunbookPage::ticks_stay_with_the_plan()
     QVERIFY(!driver.find<QCheckBox>(u"stepCheck2"_s)->isChecked());
 }
 
-void TestRunbookPage::each_step_is_ticked_by_itself()
+void TestRunbookPage::each_step_is_checked_independently()
 {
     // Two of its steps are texts for API Manager.
     test::WizardDriver driver(samplePlanOf(Pattern::MinimumHa, u"wso2am-analytics-2.1.0"_s));

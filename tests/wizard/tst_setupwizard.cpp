@@ -141,7 +141,7 @@ private slots:
         QVERIFY(driver.session().isVisited(u"nodes"_s));
     }
 
-    void next_walks_through_the_table()
+    void next_visits_every_page_in_order()
     {
         Driver driver;
         QStringList seen{driver.step()};
@@ -153,7 +153,7 @@ private slots:
         QCOMPARE(seen, driver.wizard().stepIds());
     }
 
-    void next_works_after_going_back_by_several()
+    void next_works_after_jumping_back_several_pages()
     {
         Driver driver;
         driver.goToEnd();
@@ -178,7 +178,7 @@ private slots:
         QCOMPARE(driver.session().plan().cluster.domain, u"typed"_s);
     }
 
-    void back_is_off_on_the_first_page()
+    void back_is_disabled_on_the_first_page()
     {
         Driver driver;
         QVERIFY(!driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
@@ -186,7 +186,7 @@ private slots:
         QVERIFY(driver.find<QAbstractButton>(u"backButton"_s)->isEnabled());
     }
 
-    void step_not_seen_yet_opens()
+    void unvisited_step_can_be_opened()
     {
         Driver driver;
         QVERIFY(driver.wizard().goToStep(u"c"_s));
@@ -196,7 +196,7 @@ private slots:
         QVERIFY(driver.wizard().goToStep(u"a"_s));
     }
 
-    void step_that_is_not_needed_is_passed_over()
+    void unneeded_step_is_skipped()
     {
         Driver driver;
         driver.page(u"b"_s)->setStatus({.summary = u"no HDFS"_s, .state = StepState::NotNeeded});
@@ -207,7 +207,7 @@ private slots:
         QVERIFY(driver.wizard().isReachable(u"b"_s)); // by the side list, to ask for it
     }
 
-    void error_turns_next_off_and_says_why()
+    void error_disables_next_and_shows_the_reason()
     {
         Driver driver;
         driver.next();
@@ -226,7 +226,7 @@ private slots:
         QVERIFY(!reason->isVisible());
     }
 
-    void warning_lets_go_on()
+    void warning_keeps_next_enabled()
     {
         Driver driver;
         driver.page(u"a"_s)->setStatus(
@@ -235,7 +235,7 @@ private slots:
         QCOMPARE(driver.reason(), u"1 connection not tested (you can continue)"_s);
     }
 
-    void page_can_hold_next_back()
+    void page_can_disable_next_with_a_reason()
     {
         Driver driver;
         driver.page(u"a"_s)->setReason(u"Reading the product pack"_s);
@@ -310,7 +310,7 @@ private slots:
         QTRY_VERIFY(driver.find(u"bEdit"_s)->hasFocus());
     }
 
-    void keys_move_between_steps()
+    void shortcuts_move_between_steps()
     {
         Driver driver;
         QTest::keyClick(&driver.wizard(), Qt::Key_Right, Qt::AltModifier);
@@ -323,7 +323,7 @@ private slots:
         QCOMPARE(driver.step(), u"e"_s);
     }
 
-    void f8_goes_to_the_field_of_a_issue()
+    void f8_focuses_the_field_of_an_issue()
     {
         Driver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
@@ -332,7 +332,7 @@ private slots:
         QVERIFY(driver.find(u"cEdit"_s)->hasFocus());
     }
 
-    void f6_goes_round_the_parts_of_the_window()
+    void f6_cycles_through_the_window_areas()
     {
         Driver driver;
         driver.find(u"aEdit"_s)->setFocus();
@@ -342,7 +342,7 @@ private slots:
         QVERIFY(driver.find(u"aEdit"_s)->hasFocus());
     }
 
-    void all_issues_lead_to_their_field()
+    void issue_list_entry_focuses_its_field()
     {
         Driver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
@@ -359,7 +359,7 @@ private slots:
         QVERIFY(driver.find(u"cEdit"_s)->hasFocus());
     }
 
-    void all_issues_close_where_one_goes_on()
+    void issue_list_closes_on_outside_click_or_page_change()
     {
         Driver driver;
         driver.session().update(u"x"_s, [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
@@ -379,7 +379,7 @@ private slots:
         QVERIFY(!popover->isVisible());
     }
 
-    void files_are_looked_for_where_the_last_was()
+    void file_dialog_opens_in_the_last_used_folder()
     {
         Driver driver;
         const QString folder = driver.files().path(u"downloads"_s);
@@ -438,7 +438,7 @@ private slots:
         QVERIFY2(shown.contains(u"new in this plan, old in the other"_s), qPrintable(shown));
     }
 
-    void plan_changed_on_disk_is_not_replaced_unasked()
+    void plan_changed_on_disk_is_not_overwritten_without_asking()
     {
         Driver driver;
         const QString path = driver.files().path(u"a.dasplan"_s);
@@ -480,7 +480,7 @@ private slots:
         QCOMPARE(driver.session().plan(), plan);
     }
 
-    void plan_that_cannot_be_read_is_explained()
+    void unreadable_plan_shows_an_error()
     {
         Driver driver;
         const QString path = driver.files().path(u"broken.dasplan"_s);
@@ -491,7 +491,7 @@ private slots:
         QCOMPARE(driver.session().plan(), validPlan());
     }
 
-    void title_names_the_plan_and_no_secret()
+    void title_shows_the_plan_name_and_no_secret()
     {
         Driver driver;
         driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
@@ -502,7 +502,7 @@ private slots:
         QVERIFY(!driver.wizard().isWindowModified());
     }
 
-    void page_meets_the_side_panel_and_the_footer()
+    void page_aligns_with_the_side_panel_and_the_footer()
     {
         Driver driver;
         driver.next();
@@ -519,7 +519,7 @@ private slots:
         driver.shot(u"setupwizard"_s);
     }
 
-    void making_a_page_flashes_no_window()
+    void creating_a_page_shows_no_stray_window()
     {
         test::FakeKeyring ring; // outlives the session
         PlanSession session;
@@ -534,7 +534,7 @@ private slots:
         }
     }
 
-    void pages_are_there_once_the_window_is_painted()
+    void remaining_pages_are_created_after_the_first_paint()
     {
         test::PrivateSettings settings;
         PlanSession session;
@@ -550,7 +550,7 @@ private slots:
         QCOMPARE(opened.size(), 1);
     }
 
-    void plan_is_checked_once_the_window_is_painted()
+    void plan_is_checked_after_the_first_paint()
     {
         test::PrivateSettings settings;
         PlanSession session;
@@ -568,7 +568,7 @@ private slots:
         QCOMPARE(errors->text(), u"1"_s);
     }
 
-    void next_works_before_its_page_is_made()
+    void next_works_before_its_page_is_created()
     {
         test::PrivateSettings settings;
         PlanSession session;
@@ -582,7 +582,7 @@ private slots:
         QCOMPARE(wizard.pageIds(), QList<int>({0, 1, 2}));
     }
 
-    void window_becomes_small_again()
+    void window_can_shrink_after_a_large_page()
     {
         Driver driver;
         driver.page(u"b"_s)->setMinimumSize(1500, 900);

@@ -55,7 +55,7 @@ private slots:
         QVERIFY(isSampleStartPlan(begun(pattern, true)));
     }
 
-    void next_plan_is_for_the_product_of_the_last()
+    void new_plan_uses_the_last_product()
     {
         const test::PrivateSettings settings;
         QCOMPARE(newPlan(), begun(Pattern::FullyDistributed, false));
@@ -68,7 +68,7 @@ private slots:
         QCOMPARE(newPlan().product, builtInProfiles().last().id);
     }
 
-    void card_of_the_plan_is_chosen()
+    void card_of_the_current_pattern_is_selected()
     {
         test::WizardDriver driver(begun(Pattern::MinimumHa, false));
         QVERIFY(driver.find<QRadioButton>(u"minimum-haRadio"_s)->isChecked());
@@ -77,7 +77,7 @@ private slots:
         driver.shot(u"start"_s);
     }
 
-    void choosing_a_card_begins_that_pattern()
+    void choosing_a_card_starts_a_plan_with_that_pattern()
     {
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         driver.click(u"minimum-haRadio"_s);
@@ -96,7 +96,7 @@ private slots:
         QCOMPARE(driver.session().plan().pattern, Pattern::Custom);
     }
 
-    void sample_values_come_and_go()
+    void checkbox_adds_and_removes_the_sample_values()
     {
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         driver.find<QCheckBox>(u"sampleValuesCheck"_s)->click();
@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(driver.session().plan(), begun(Pattern::FullyDistributed, false));
     }
 
-    void pack_that_was_chosen_stays()
+    void chosen_pack_is_kept_when_the_pattern_changes()
     {
         ClusterPlan plan = startPlan(Pattern::FullyDistributed, false, u"wso2das-3.1.0"_s);
         plan.source = u"/packs/wso2das-3.1.0.zip"_s;
@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(driver.session().plan().product, u"wso2das-3.1.0"_s);
     }
 
-    void values_of_the_user_are_never_replaced()
+    void entered_values_are_never_replaced()
     {
         ClusterPlan plan = begun(Pattern::FullyDistributed, true);
         plan.nodes[0].ip = u"10.0.0.1"_s;
@@ -173,7 +173,7 @@ private slots:
         QCOMPARE(plan, expected);
     }
 
-    void pack_tells_the_product()
+    void chosen_pack_sets_the_product()
     {
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         const Result<QString> zip = writeSamplePack(driver.files().path(u"packs"_s));
@@ -186,7 +186,7 @@ private slots:
         QCOMPARE(driver.session().undoStack().count(), 1);
     }
 
-    void pack_that_is_of_no_use_is_explained()
+    void unusable_pack_asks_for_another_one()
     {
         test::WizardDriver driver(begun(Pattern::FullyDistributed, false));
         const QString path = driver.files().path(u"pack.zip"_s);
@@ -215,7 +215,7 @@ private slots:
         QCOMPARE(driver.session().filePath(), path);
     }
 
-    void recent_plan_that_is_gone_is_left_out()
+    void deleted_recent_plan_is_not_listed()
     {
         const test::PrivateSettings settings;
         const QString path = settings.path(u"gone.dasplan"_s);

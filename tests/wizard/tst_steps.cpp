@@ -49,7 +49,7 @@ private slots:
         QCOMPARE(stepOfKey(passwordKey(kSvnPasswordName)), u"deployment-synchronizer"_s);
     }
 
-    void sections_have_headings_without_flags()
+    void section_headings_are_not_selectable()
     {
         StepModel model;
         const QAbstractItemModelTester tester(&model);
@@ -62,7 +62,7 @@ private slots:
         QVERIFY(!model.indexOfStep(u"nothing"_s).isValid());
     }
 
-    void step_out_of_reach_is_disabled()
+    void unreachable_step_is_disabled()
     {
         StepModel model;
         model.setSteps(someSteps());
@@ -70,7 +70,7 @@ private slots:
         QVERIFY(!model.flags(model.indexOfStep(u"changes"_s)).testFlag(Qt::ItemIsEnabled));
     }
 
-    void row_reads_as_a_sentence()
+    void accessible_text_has_name_state_and_summary()
     {
         StepModel model;
         model.setSteps(someSteps());
@@ -78,7 +78,7 @@ private slots:
                  u"Cluster, error, 1 error, current"_s);
     }
 
-    void change_of_a_state_touches_one_row()
+    void status_change_updates_one_row_without_a_reset()
     {
         StepModel model;
         const QAbstractItemModelTester tester(&model);
@@ -93,7 +93,7 @@ private slots:
         QCOMPARE(model.index(2).data(StepModel::SummaryRole).toString(), u"2 Spark masters"_s);
     }
 
-    void status_joins_page_and_issues_data()
+    void status_combines_page_state_and_issues_data()
     {
         QTest::addColumn<StepStatus>("own");
         QTest::addColumn<bool>("visited");
@@ -132,7 +132,7 @@ private slots:
         QTest::newRow("locked stays locked")
             << locked << true << QList<Severity>{Severity::Error} << locked;
     }
-    void status_joins_page_and_issues()
+    void status_combines_page_state_and_issues()
     {
         QFETCH(const StepStatus, own);
         QFETCH(const bool, visited);

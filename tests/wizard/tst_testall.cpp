@@ -137,7 +137,7 @@ class TestTestAll : public QObject {
     Q_OBJECT
 
 private slots:
-    void three_of_eight_that_hang_delay_nothing()
+    void hanging_tests_do_not_delay_the_others_or_the_window()
     {
         const test::FaultServer silent(test::Fault::Silent);
         const test::FaultServer filtered(test::Fault::Filtered);
@@ -173,7 +173,7 @@ private slots:
         QCOMPARE(page.button(), u"Test all"_s);
     }
 
-    void the_drawing_shows_what_was_found()
+    void diagram_shows_the_test_results()
     {
         Page page(pictured());
         QCOMPARE(page.button(), u"Test all"_s);
@@ -198,7 +198,7 @@ private slots:
         page.driver.shot(u"topology-tested-table"_s);
     }
 
-    void the_panel_shows_the_worst_report_and_what_to_do()
+    void panel_shows_the_worst_report_and_its_hint()
     {
         Page page(pictured());
         page.testAll();
@@ -222,7 +222,7 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), page.driver.find(u"svnUrlEdit"_s));
     }
 
-    void a_change_takes_the_marks_of_its_targets_away()
+    void plan_change_clears_the_marks_of_affected_targets()
     {
         Page page(pictured());
         page.testAll();
@@ -233,7 +233,7 @@ private slots:
         QVERIFY(page.line().startsWith("Changed since the test at"_L1));
     }
 
-    void what_lacks_its_password_is_named()
+    void target_without_a_password_is_reported()
     {
         Page page(pictured());
         page.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
@@ -243,7 +243,7 @@ private slots:
         QVERIFY(page.tableRow(u"HDFS"_s).startsWith("warning"_L1));
     }
 
-    void a_password_is_asked_for_where_nothing_else_can_be_tested()
+    void password_is_requested_if_nothing_else_can_be_tested()
     {
         Page page({pictured().first()});
         page.driver.session().setSecrets({});
@@ -252,7 +252,7 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), page.driver.find(u"mysqlPasswordEdit"_s));
     }
 
-    void keys_reach_the_test()
+    void test_button_works_by_keyboard()
     {
         Page page(pictured());
         auto *button = page.driver.find<QToolButton>(u"testAllButton"_s);
@@ -262,7 +262,7 @@ private slots:
         QTRY_VERIFY(page.line().startsWith("Tested at"_L1));
     }
 
-    void without_targets_there_is_nothing_to_press()
+    void button_is_disabled_without_targets()
     {
         Page page({});
         QVERIFY(!page.driver.find(u"testAllButton"_s)->isEnabled());

@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(page.page()->status().summary, u"7 nodes, 4 services"_s);
     }
 
-    void click_selects_in_drawing_table_and_panel()
+    void click_selects_in_diagram_table_and_panel()
     {
         Page page(sharedAddress());
         QCOMPARE(page.text(u"topologySelectionName"_s), u"Nothing selected"_s);
@@ -129,7 +129,7 @@ private slots:
         page.driver.shot(u"topology-table"_s);
     }
 
-    void tabs_stay_whole_beside_a_long_text()
+    void long_status_text_does_not_shrink_the_tabs()
     {
         Page page(sharedAddress());
         page.driver.wizard().resize(1024, 700);
@@ -272,7 +272,7 @@ private slots:
         QVERIFY(page.driver.wizard().isVisible());
     }
 
-    void fix_cures_the_issue_and_can_be_undone()
+    void fix_resolves_the_issue_and_can_be_undone()
     {
         Page page(sharedAddress());
         page.boxes().selectBox(u"node:receiver2"_s);
@@ -336,7 +336,7 @@ private slots:
         QCOMPARE(page.view->zoom(), zoom);
     }
 
-    void palette_change_leaves_no_old_colour()
+    void palette_change_repaints_the_whole_diagram()
     {
         Page page(sharedAddress());
         const QPalette before = QApplication::palette();
@@ -353,13 +353,13 @@ private slots:
                  qPrintable(QString::number(bright)));
     }
 
-    void table_says_what_the_drawing_shows_data()
+    void table_lists_the_same_boxes_as_the_diagram_data()
     {
         QTest::addColumn<int>("count");
         for (const int count : {0, 1, 7, 40, 200})
             QTest::addRow("%d nodes", count) << count;
     }
-    void table_says_what_the_drawing_shows()
+    void table_lists_the_same_boxes_as_the_diagram()
     {
         QFETCH(int, count);
         Page page(planOf(count));
@@ -437,7 +437,7 @@ private slots:
         page.driver.shot(u"topology-exported-"_s + suffix);
     }
 
-    void export_that_fails_tells_why()
+    void failed_export_shows_the_error()
     {
         Page page(sharedAddress());
         page.driver.dialogs().path = page.driver.files().path(u"missing/drawing.svg"_s);

@@ -23,7 +23,7 @@ class TestTypedValues : public QObject {
     Q_OBJECT
 
 private slots:
-    void few_values_make_the_seven_nodes()
+    void seven_node_plan_needs_few_typed_values()
     {
         test::Typist typist;
         const Result<QString> pack = writeSamplePack(typist.person().path(u"packs"_s));

@@ -180,7 +180,7 @@ class TestVerifyPage : public QObject {
     Q_OBJECT
 
 private slots:
-    void page_is_the_last_and_never_in_the_way()
+    void page_is_last_and_always_complete()
     {
         Sample sample;
         QTRY_COMPARE(sample.headline(), u"No node has started"_s);
@@ -191,7 +191,7 @@ private slots:
         QVERIFY(!sample.driver.find(u"nextButton"_s)->isVisible());
     }
 
-    void empty_page_says_what_is_missing()
+    void page_without_logs_explains_what_is_missing()
     {
         Sample sample;
         const QAbstractItemModelTester tester(sample.table()->model());
@@ -211,7 +211,7 @@ private slots:
         elsewhere.driver.shot(u"verify-no-homes"_s);
     }
 
-    void plan_without_nodes_leads_to_them()
+    void plan_without_nodes_links_to_the_nodes_page()
     {
         WizardDriver driver(ClusterPlan{});
         driver.session().markVisited(u"verify"_s);
@@ -222,7 +222,7 @@ private slots:
         QCOMPARE(asked.size(), 1);
     }
 
-    void logs_are_followed_from_their_first_line_on()
+    void status_follows_the_logs_as_they_grow()
     {
         Sample sample;
         const QAbstractItemModelTester tester(sample.table()->model());
@@ -253,7 +253,7 @@ private slots:
         QCOMPARE(sample.cell(0, LogStateColumn), u"joined"_s);
     }
 
-    void healthy_cluster_is_said_to_be_so()
+    void healthy_cluster_is_shown_as_joined()
     {
         Sample sample;
         sample.cluster.startAll();
@@ -269,7 +269,7 @@ private slots:
         QVERIFY(sample.cell(2, LogSaysColumn).contains(u"Spark master"_s));
     }
 
-    void two_clusters_are_told_apart()
+    void split_brain_is_reported()
     {
         Sample sample;
         sample.startAll();
@@ -286,7 +286,7 @@ private slots:
         sample.driver.shot(u"verify-split-1024x700"_s);
     }
 
-    void known_error_says_what_it_means_and_holds_no_password()
+    void known_error_is_explained_without_the_password()
     {
         Sample sample;
         sample.startAll();
@@ -311,7 +311,7 @@ private slots:
         QTRY_VERIFY(qobject_cast<IssuePanel *>(QApplication::focusWidget()) != nullptr);
     }
 
-    void report_is_what_the_verb_prints()
+    void report_equals_the_output_of_the_verify_command()
     {
         Sample sample;
         sample.cluster.startAll();
@@ -357,7 +357,7 @@ private slots:
         QTRY_COMPARE(sample.cell(0, LogStateColumn), u"no log"_s);
     }
 
-    void chosen_log_counts_instead_of_the_one_in_the_home()
+    void chosen_log_overrides_the_log_in_the_home()
     {
         Sample sample;
         sample.startAll();
@@ -377,7 +377,7 @@ private slots:
         QTRY_COMPARE(sample.driver.find<ElidedLabel>(u"logLabel"_s)->text(), other);
     }
 
-    void dropped_logs_go_to_the_nodes_that_they_name()
+    void dropped_logs_are_assigned_to_nodes_by_path()
     {
         Sample sample(false);
         sample.cluster.startAll();
@@ -401,7 +401,7 @@ private slots:
         QTRY_COMPARE(sample.headline(), u"All 7 nodes have joined the cluster"_s);
     }
 
-    void plans_are_not_taken_for_logs()
+    void dropped_plan_is_not_treated_as_a_log()
     {
         Sample sample;
         QMimeData data;
@@ -413,7 +413,7 @@ private slots:
         QVERIFY(enter.isAccepted());
     }
 
-    void page_that_is_left_watches_nothing()
+    void leaving_the_page_stops_watching_the_logs()
     {
         Sample sample;
         sample.startAll();
@@ -431,7 +431,7 @@ private slots:
         QTRY_COMPARE(sample.summary(), u"1 of 7 missing"_s);
     }
 
-    void changed_plan_is_judged_again()
+    void changed_plan_is_verified_again()
     {
         Sample sample;
         sample.startAll();
@@ -446,7 +446,7 @@ private slots:
         QTRY_COMPARE(sample.headline(), u"Nothing to verify"_s);
     }
 
-    void window_lives_while_a_big_log_is_read()
+    void window_stays_responsive_while_a_big_log_is_read()
     {
         Sample sample;
         sample.writeBigLog();
@@ -470,7 +470,7 @@ private slots:
         QVERIFY(!sample.driver.find(u"verifyProgressBar"_s)->isVisible());
     }
 
-    void leaving_stops_a_long_reading()
+    void leaving_the_page_cancels_a_long_read()
     {
         Sample sample;
         sample.writeBigLog();

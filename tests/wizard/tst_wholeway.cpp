@@ -37,10 +37,10 @@ class WholeWayTest : public QObject {
 private slots:
     void initTestCase();
     void cleanupTestCase() { m_person.reset(); }
-    void plan_HoldsWhatWasTyped();
-    void recovery_HoldsNoPassword();
-    void bundles_AreThoseOfTheCommandOnTheSavedPlan();
-    void backAndForward_KeepsEveryInput();
+    void plan_contains_the_typed_values();
+    void recovery_file_contains_no_password();
+    void bundles_equal_those_from_the_command_line_for_the_saved_plan();
+    void going_back_and_forward_keeps_every_input();
 
 private:
     void choosePattern();
@@ -82,12 +82,12 @@ void WholeWayTest::initTestCase()
     }
 }
 
-void WholeWayTest::plan_HoldsWhatWasTyped()
+void WholeWayTest::plan_contains_the_typed_values()
 {
     QCOMPARE(m_person->plan(), m_sample);
 }
 
-void WholeWayTest::recovery_HoldsNoPassword()
+void WholeWayTest::recovery_file_contains_no_password()
 {
     const auto recoveries = [this] {
         return filesIn(m_person->driver().files().path(u"data"_s)).keys().filter(u".json"_s);
@@ -96,7 +96,7 @@ void WholeWayTest::recovery_HoldsNoPassword()
     lookForPasswords();
 }
 
-void WholeWayTest::bundles_AreThoseOfTheCommandOnTheSavedPlan()
+void WholeWayTest::bundles_equal_those_from_the_command_line_for_the_saved_plan()
 {
     const QString saved = m_person->path(u"typed.dasplan"_s);
     m_person->driver().dialogs().path = saved;
@@ -123,7 +123,7 @@ void WholeWayTest::bundles_AreThoseOfTheCommandOnTheSavedPlan()
             QVERIFY2(file.value() == expected[file.key()], qPrintable(file.key()));
 }
 
-void WholeWayTest::backAndForward_KeepsEveryInput()
+void WholeWayTest::going_back_and_forward_keeps_every_input()
 {
     PlanSession &session = m_person->driver().session();
     const Secrets secrets = session.secrets();

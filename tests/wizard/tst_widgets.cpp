@@ -69,7 +69,7 @@ class TestWidgets : public QObject {
     Q_OBJECT
 
 private slots:
-    void button_of_a_fix_has_no_folders_of_jars()
+    void fix_button_shortens_jar_paths_to_file_names()
     {
         QPushButton button;
         setFixLabel(button, u"Use /home/a b/x.jar and /srv/y.jar"_s);
@@ -92,7 +92,7 @@ private slots:
 
     void initTestCase() { applyDesktopLook(); }
 
-    void labels_boxes_and_tips_show_markup_as_it_is()
+    void labels_dialogs_and_tool_tips_show_markup_literally()
     {
         const QString markup = u"<h1>a</h1><img src=\"file:///etc/hostname\"> &amp; b"_s;
         QWidget window;
@@ -138,7 +138,7 @@ private slots:
         }
     }
 
-    void strip_without_issues_is_not_there()
+    void strip_is_hidden_without_issues()
     {
         StripWindow under(0);
         under.session.update(u"x"_s, [](ClusterPlan &plan) { plan.nodes.clear(); });
@@ -162,7 +162,7 @@ private slots:
         under.shot(u"strip-all"_s);
     }
 
-    void strip_in_a_narrower_place_takes_the_height_of_its_rows()
+    void narrow_strip_takes_the_height_of_its_rows()
     {
         StripWindow under(3);
         QVERIFY(under.isActive);
@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(rows->layout()->heightForWidth(rows->width()), rows->height());
     }
 
-    void row_of_the_strip_leads_to_its_field()
+    void clicking_a_strip_row_activates_its_field()
     {
         StripWindow under(1);
         QSignalSpy activated(under.strip, &IssueStrip::activated);
@@ -212,7 +212,7 @@ private slots:
         QCOMPARE(under.session.plan(), before);
     }
 
-    void focus_goes_from_fix_to_fix()
+    void focus_moves_to_the_next_fix_after_applying_one()
     {
         StripWindow under(0);
         QVERIFY(under.isActive);
@@ -233,7 +233,7 @@ private slots:
         QVERIFY(buttons().isEmpty());
     }
 
-    void popover_keeps_tab_and_gives_the_focus_back()
+    void popover_traps_tab_and_restores_the_focus()
     {
         QWidget window;
         auto *anchor = new QPushButton(u"Add by range"_s, &window);
@@ -277,7 +277,7 @@ private slots:
         table.grab().save(u"screenshots/empty.png"_s);
     }
 
-    void remembered_height_follows_what_is_shown()
+    void cached_label_height_follows_text_font_and_margins()
     {
         SecondaryLabel label(
             u"One line of text that is broken where there is little room for it"_s);
@@ -300,7 +300,7 @@ private slots:
         compare();
     }
 
-    void running_icon_turns()
+    void running_icon_rotates()
     {
         StateIcon icon(u"running"_s);
         icon.show();

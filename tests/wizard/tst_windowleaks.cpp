@@ -126,14 +126,14 @@ class TestWindowLeaks : public QObject {
 
 private slots:
     void initTestCase();
-    void everyPage_data();
-    void everyPage();
-    void aPasswordThatIsShownIsHiddenWithItsPage();
-    void aPasswordThatIsShownStaysSoWhileItIsTyped();
-    void aHiddenPasswordCannotBeCopied();
-    void everyWayToWrite_data();
-    void everyWayToWrite();
-    void savingAndRecovery();
+    void no_page_leaks_a_password_data();
+    void no_page_leaks_a_password();
+    void revealed_password_is_hidden_when_its_page_is_left();
+    void revealed_password_stays_visible_while_typing();
+    void hidden_password_cannot_be_copied();
+    void no_deployment_target_leaks_a_password_data();
+    void no_deployment_target_leaks_a_password();
+    void saving_and_recovery_leak_no_password();
     void cleanup();
     void cleanupTestCase();
 
@@ -183,14 +183,14 @@ void TestWindowLeaks::goTo(const QString &step)
     QTest::qWait(100);
 }
 
-void TestWindowLeaks::everyPage_data()
+void TestWindowLeaks::no_page_leaks_a_password_data()
 {
     QTest::addColumn<QString>("step");
     for (const QString &step : m_person->driver().wizard().stepIds())
         QTest::newRow(qPrintable(step)) << step;
 }
 
-void TestWindowLeaks::everyPage()
+void TestWindowLeaks::no_page_leaks_a_password()
 {
     QFETCH(QString, step);
     goTo(step);
@@ -261,7 +261,7 @@ void TestWindowLeaks::checkWindows() const
         QVERIFY(!isSecret(steps.text(i).toUtf8()));
 }
 
-void TestWindowLeaks::aPasswordThatIsShownIsHiddenWithItsPage()
+void TestWindowLeaks::revealed_password_is_hidden_when_its_page_is_left()
 {
     goTo(u"databases"_s);
     auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
@@ -287,7 +287,7 @@ void TestWindowLeaks::aPasswordThatIsShownIsHiddenWithItsPage()
     checkWindows();
 }
 
-void TestWindowLeaks::aPasswordThatIsShownStaysSoWhileItIsTyped()
+void TestWindowLeaks::revealed_password_stays_visible_while_typing()
 {
     goTo(u"databases"_s);
     auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
@@ -298,7 +298,7 @@ void TestWindowLeaks::aPasswordThatIsShownStaysSoWhileItIsTyped()
     field->setRevealed(false);
 }
 
-void TestWindowLeaks::aHiddenPasswordCannotBeCopied()
+void TestWindowLeaks::hidden_password_cannot_be_copied()
 {
     goTo(u"databases"_s);
     auto *field = m_person->driver().find<PasswordField>(u"mysqlPasswordEdit"_s);
@@ -314,14 +314,14 @@ void TestWindowLeaks::aHiddenPasswordCannotBeCopied()
     QCOMPARE(m_person->driver().session().secrets().value(kDatabasePasswordName), kMySqlPassword);
 }
 
-void TestWindowLeaks::everyWayToWrite_data()
+void TestWindowLeaks::no_deployment_target_leaks_a_password_data()
 {
     QTest::addColumn<QString>("target");
     for (const QString &target : {u"bundles"_s, u"ansible"_s, u"homes"_s})
         QTest::newRow(qPrintable(target)) << target;
 }
 
-void TestWindowLeaks::everyWayToWrite()
+void TestWindowLeaks::no_deployment_target_leaks_a_password()
 {
     QFETCH(QString, target);
     goTo(u"write"_s);
@@ -347,7 +347,7 @@ void TestWindowLeaks::everyWayToWrite()
     copyAll();
 }
 
-void TestWindowLeaks::savingAndRecovery()
+void TestWindowLeaks::saving_and_recovery_leak_no_password()
 {
     PlanSession &session = m_person->driver().session();
     session.update(u"change"_s, [](ClusterPlan &plan) { plan.cluster.domain += u"x"_s; });

@@ -50,10 +50,10 @@ class TestWizardHelp : public QObject {
 
 private slots:
     void initTestCase();
-    void helpNamesEveryPage();
-    void aWrongCallIsExplained();
-    void theManPageHasAll();
-    void theShellsKnowAll();
+    void help_lists_every_page();
+    void usage_error_is_explained();
+    void man_page_lists_all_options_and_pages();
+    void shells_complete_all_options_and_pages();
 
 private:
     QSet<QString> m_options;
@@ -65,14 +65,14 @@ void TestWizardHelp::initTestCase()
     QVERIFY(m_options.contains({u"--help"_s, u"--page"_s, u"--screenshots"_s}));
 }
 
-void TestWizardHelp::helpNamesEveryPage()
+void TestWizardHelp::help_lists_every_page()
 {
     const Output help = run({u"--help"_s});
     QCOMPARE(help.exitCode, 0);
     QVERIFY(help.out.simplified().contains(pageIds().join(u", "_s)));
 }
 
-void TestWizardHelp::aWrongCallIsExplained()
+void TestWizardHelp::usage_error_is_explained()
 {
     const Output page = run({u"--page"_s, u"nonsense"_s});
     QCOMPARE(page.exitCode, 2);
@@ -82,7 +82,7 @@ void TestWizardHelp::aWrongCallIsExplained()
     QVERIFY(option.err.contains(u"frob"_s));
 }
 
-void TestWizardHelp::theManPageHasAll()
+void TestWizardHelp::man_page_lists_all_options_and_pages()
 {
     const QString page = manPage(kProgram);
     QCOMPARE(optionsIn(page), m_options);
@@ -93,7 +93,7 @@ void TestWizardHelp::theManPageHasAll()
     QCOMPARE(ids, pageIds());
 }
 
-void TestWizardHelp::theShellsKnowAll()
+void TestWizardHelp::shells_complete_all_options_and_pages()
 {
     QCOMPARE(optionsIn(completedByBash({kProgram, u"-"_s}).join(u' ')), m_options);
     QCOMPARE(completedByBash({kProgram, u"--page"_s, {}}), pageIds());
