@@ -118,7 +118,7 @@ private slots:
         fillIn();
     }
 
-    void playbooks_pass_the_lint()
+    void playbooks_pass_ansible_lint()
     {
         DAS_NEEDS_PROGRAM("ansible-lint");
         const PlaybookRun lint = run(u"ansible-lint"_s, {u"--offline"_s, u"--nocolor"_s});
@@ -136,7 +136,7 @@ private slots:
         QCOMPARE(m_cluster.differenceToBefore(), QString());
     }
 
-    void refused_pack_leaves_every_host_as_it_is()
+    void refused_pack_leaves_every_host_unchanged()
     {
         const QString edited = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         const QByteArray stock = readFile(edited).value();
@@ -159,7 +159,7 @@ private slots:
         m_cluster.before.insert(m_plan.nodes[1].id, m_cluster.homeOf(m_plan.nodes[1]));
     }
 
-    void host_that_cannot_be_written_leaves_every_host_as_it_is()
+    void unwritable_host_leaves_every_host_unchanged()
     {
         const QString fixed = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         QCOMPARE(QProcess::execute(u"chattr"_s, {u"+i"_s, fixed}), 0);
@@ -174,7 +174,7 @@ private slots:
     }
 
     /// Its network ends as soon as its files are in place, before it can say so.
-    void host_that_goes_away_is_named_and_the_others_are_as_they_were()
+    void lost_host_is_reported_and_the_others_are_restored()
     {
         const auto dying = std::next(m_cluster.servers.begin());
         const QByteArray process = QByteArray::number(dying->processId());
@@ -244,7 +244,7 @@ private slots:
             QVERIFY2(changed == 0, second.output.constData());
     }
 
-    void edited_file_keeps_every_host_configured()
+    void edited_file_blocks_the_rollback_on_every_host()
     {
         const QString edited = m_plan.nodes[1].home + u"/repository/conf/registry.xml"_s;
         const QByteArray configured = readFile(edited).value();
@@ -259,7 +259,7 @@ private slots:
         QVERIFY_OK(writeFile(edited, configured, kPublicFile));
     }
 
-    void rollback_puts_every_byte_back()
+    void rollback_restores_every_byte()
     {
         const PlaybookRun back = run(u"ansible-playbook"_s, {u"rollback.yml"_s});
         QVERIFY2(back.exitCode == 0, back.output.constData());

@@ -121,7 +121,7 @@ private slots:
         }
     }
 
-    void another_password_restarts_one_node_after_another()
+    void new_password_restarts_one_node_after_another()
     {
         setPassword("second-Passw0rd");
         const test::CliRun done = run();
@@ -134,7 +134,7 @@ private slots:
                          "-analyzer1 +analyzer1 -receiver2 +receiver2 -receiver1 +receiver1"_s);
     }
 
-    void an_edit_by_hand_outlasts_the_deployments_after_it()
+    void manual_edit_survives_later_deployments()
     {
         const QString file = m_plan.node(u"dashboard"_s)->home + u"/repository/conf/carbon.xml"_s;
         const QByteArray edit = "<!-- <password>own</password> -->";
@@ -151,7 +151,7 @@ private slots:
         QVERIFY_OK(writeFile(file, readFile(file).value().chopped(edit.size()), kPublicFile));
     }
 
-    void new_node_joins_and_the_others_run_on()
+    void new_node_joins_while_the_others_keep_running()
     {
         NodePlan node = *m_plan.node(u"indexer1"_s);
         node.id = u"indexer3"_s;
@@ -169,7 +169,7 @@ private slots:
         QCOMPARE(news(), u"+indexer3"_s);
     }
 
-    void one_node_is_replaced_and_one_taken_out()
+    void one_node_is_replaced_and_one_removed()
     {
         const auto node = std::ranges::find(m_plan.nodes, u"receiver2"_s, &NodePlan::id);
         const NodePlan old = *node;
@@ -198,7 +198,7 @@ private slots:
     }
 
     /// As after a power cut: the server is gone without a word, and its host starts it again.
-    void host_boots_and_its_server_comes_back()
+    void server_starts_again_after_its_host_reboots()
     {
         const NodePlan &node = *m_plan.node(u"indexer1"_s);
         const int pid = test::StandInJava::processOf(node.home);
@@ -216,7 +216,7 @@ private slots:
         QCOMPARE(news(), u"+indexer1"_s);
     }
 
-    void change_that_fails_half_way_is_taken_back()
+    void change_that_fails_half_way_can_be_undone()
     {
         const QByteArray before = qgetenv(kDatabasePasswordVariable);
         m_cluster.java.setFault(u"refused"_s, m_plan.node(u"analyzer1"_s)->home);
@@ -238,7 +238,7 @@ private slots:
     }
 
     /// As for a test system. Nothing in it says yet that it is another one.
-    void copy_of_a_home_leaves_its_cluster_alone()
+    void deploying_to_a_copied_home_leaves_the_original_cluster_alone()
     {
         const ClusterPlan plan = m_plan;
         NodePlan copy = *m_plan.node(u"receiver1"_s);
@@ -265,7 +265,7 @@ private slots:
     }
 
     /// Of those that several nodes have.
-    void every_role_was_always_there()
+    void receiver_and_indexer_roles_were_available_at_all_times()
     {
         QMap<QString, Roles> running;
         bool isComplete = false;
@@ -285,7 +285,7 @@ private slots:
         QVERIFY(isComplete);
     }
 
-    void plan_that_the_homes_tell_is_the_one_they_have()
+    void plan_imported_from_the_homes_shows_no_difference()
     {
         QStringList arguments{u"import"_s, u"--out"_s, m_cluster.path(u"read.dasplan"_s)};
         for (const NodePlan &node : std::as_const(m_plan.nodes))

@@ -144,7 +144,7 @@ private slots:
         QCOMPARE(m_mysql.rows(query).size(), 0);
     }
 
-    void each_url_has_its_server_and_its_password()
+    void each_url_has_its_own_server_and_password()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         DatabaseConnection &further =
@@ -179,7 +179,7 @@ private slots:
             QCOMPARE(tablesOf(database.name), QString());
     }
 
-    void pack_without_scripts_is_named()
+    void pack_without_table_scripts_is_reported()
     {
         ProbeInput input = inputFor(u"wso2das-3.0.0"_s);
         m_mysql.use(input.plan, u"das"_s);
@@ -188,7 +188,7 @@ private slots:
                       u"The product pack does not contain dbscripts/mysql.sql"_s);
     }
 
-    void postgresql_databases_get_their_tables_once_or_none()
+    void postgresql_tables_are_created_once_or_not_at_all()
     {
         if (!test::PostgresProcess::isInstalled())
             DAS_SKIP_HERE("PostgreSQL is not installed");

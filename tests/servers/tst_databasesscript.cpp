@@ -51,7 +51,7 @@ class TestDatabasesScript : public QObject {
     }
 
 private slots:
-    void one_password_makes_all_databases_and_tables()
+    void script_creates_mysql_databases_and_tables_with_one_password()
     {
         DAS_NEEDS_PROGRAM("mysql");
         test::MariaDbServer server;
@@ -66,7 +66,7 @@ private slots:
         }
     }
 
-    void the_same_on_postgresql()
+    void script_creates_postgresql_databases_and_tables()
     {
         if (!test::PostgresProcess::isInstalled())
             DAS_SKIP_HERE("PostgreSQL is not installed");
@@ -83,7 +83,7 @@ private slots:
         }
     }
 
-    void schemas_of_one_database_on_a_server_that_a_url_names()
+    void script_creates_schemas_on_the_server_named_in_the_url()
     {
         if (!test::PostgresProcess::isInstalled())
             DAS_SKIP_HERE("PostgreSQL is not installed");

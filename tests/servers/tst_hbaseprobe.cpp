@@ -54,7 +54,7 @@ private slots:
     }
     void cleanup() { test::removeZnode(m_zooKeeperPort, u"/hbase"_s); }
 
-    void a_healthy_hbase_passes()
+    void healthy_hbase_passes()
     {
         const QList<ProbeReport> reports = test::reportsOf(task());
         QVERIFY2(troubleIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
@@ -66,14 +66,14 @@ private slots:
         QCOMPARE(test::reportOf(reports, u"version"_s).facts.value(u"version"_s), u"1.1.2"_s);
     }
 
-    void members_that_are_down_do_not_matter_while_one_answers()
+    void one_responding_quorum_member_is_enough()
     {
         const QList<ProbeReport> reports =
             test::reportsOf(task({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
         QVERIFY2(troubleIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
     }
 
-    void no_hbase_is_told_from_one_elsewhere()
+    void missing_hbase_is_distinguished_from_another_parent_znode()
     {
         cleanup();
         QList<ProbeReport> reports = test::reportsOf(task());
@@ -89,13 +89,13 @@ private slots:
         QVERIFY(reports.first().hint.contains(u"zookeeper.znode.parent to the datasource"_s));
     }
 
-    void an_hbase_that_waits_for_hdfs_fails_data()
+    void hbase_waiting_for_hdfs_fails_data()
     {
         QTest::addColumn<bool>("isGone");
         QTest::newRow("the name of who served before the crash") << false;
         QTest::newRow("nobody ever served") << true;
     }
-    void an_hbase_that_waits_for_hdfs_fails()
+    void hbase_waiting_for_hdfs_fails()
     {
         QFETCH(const bool, isGone);
         const QString path = u"/hbase/meta-region-server"_s;
@@ -111,7 +111,7 @@ private slots:
         QVERIFY2(report.hint.contains(u"safe mode"_s), qPrintable(report.hint));
     }
 
-    void servers_that_do_not_serve_fail_data()
+    void faulty_master_or_region_server_fails_data()
     {
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<QByteArray>("answer");
@@ -125,7 +125,7 @@ private slots:
         QTest::newRow("another") << Fault::WrongProtocol << QByteArray()
                                  << u"it responds with HTTP"_s;
     }
-    void servers_that_do_not_serve_fail()
+    void faulty_master_or_region_server_fails()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QByteArray, answer);
@@ -152,7 +152,7 @@ private slots:
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"no active master"_s));
     }
 
-    void a_master_that_refuses_is_the_only_failure()
+    void refusing_master_is_the_only_failure()
     {
         QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", test::freePort())));
         const QList<ProbeReport> reports = test::reportsOf(task());
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
 
-    void another_master_than_the_plan_names_is_told()
+    void master_other_than_the_planned_one_gives_a_hint()
     {
         QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", m_firstServer.port())));
         const QList<ProbeReport> reports = test::reportsOf(task());
@@ -169,7 +169,7 @@ private slots:
                     .hint.contains(u"The plan has "_s + planned(m_master.port())));
     }
 
-    void a_region_server_that_refuses_is_the_only_failure()
+    void refusing_region_server_is_the_only_failure()
     {
         const int port = test::freePort();
         QVERIFY(write(regionServer(port), test::regionServerData("1.1.2")));
@@ -187,7 +187,7 @@ private slots:
         QVERIFY(test::reportOf(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
     }
 
-    void a_name_that_does_not_resolve_is_the_only_failure()
+    void unresolvable_name_is_the_only_failure()
     {
         QVERIFY(write(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
                       test::regionServerData("1.1.2")));
@@ -196,7 +196,7 @@ private slots:
         QVERIFY(test::reportOf(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
     }
 
-    void a_name_that_is_another_address_here_is_a_warning()
+    void name_resolving_to_another_address_is_a_warning()
     {
         QVERIFY(write(u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstServer.port()),
                       test::regionServerData("1.1.2")));
@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(test::reportOf(reports, u"names"_s).status, ProbeStatus::Warned);
     }
 
-    void old_versions_are_named_data()
+    void old_versions_are_reported_data()
     {
         QTest::addColumn<QByteArray>("version");
         QTest::addColumn<QString>("expected");
@@ -216,7 +216,7 @@ private slots:
         QTest::newRow("of a distribution") << "1.2.0-cdh5.9.0"_ba << QString();
         QTest::newRow("not told") << ""_ba << u"version:skipped"_s;
     }
-    void old_versions_are_named()
+    void old_versions_are_reported()
     {
         QFETCH(const QByteArray, version);
         for (const int port : {m_firstServer.port(), m_secondServer.port()})
@@ -233,7 +233,7 @@ private slots:
         QVERIFY(reports.first().summary.contains(u"older than 0.96"_s));
     }
 
-    void a_master_znode_of_garbage_is_named()
+    void corrupt_master_znode_is_reported()
     {
         QVERIFY(write(u"/hbase/master"_s, QByteArray(500'000, '\xfe')));
         const QList<ProbeReport> reports = test::reportsOf(task());
@@ -241,11 +241,11 @@ private slots:
         QVERIFY(reports.first().summary.contains(u"/hbase/master"_s));
     }
 
-    void faults_of_zookeeper_are_named_within_the_budget_data()
+    void zookeeper_faults_are_reported_within_the_timeout_data()
     {
         test::addFaultRows({u"ZooKeeper"_s, u"is not a ZooKeeper server: it "_s, u"0.6 s"_s});
     }
-    void faults_of_zookeeper_are_named_within_the_budget()
+    void zookeeper_faults_are_reported_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
@@ -258,7 +258,7 @@ private slots:
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
     }
 
-    void a_test_that_is_cancelled_ends_soon()
+    void cancelled_test_ends_promptly()
     {
         const FaultServer server(Fault::Silent);
         ProbeRunner runner;
@@ -271,7 +271,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 2000);
     }
 
-    void a_plan_without_hbase_asks_nobody()
+    void plan_without_hbase_creates_no_tasks()
     {
         ProbeInput input;
         input.plan.eventStore.zookeeperQuorum = {u"127.0.0.1"_s};

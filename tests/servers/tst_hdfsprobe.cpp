@@ -50,7 +50,7 @@ class TestHdfsProbe : public QObject {
     Q_OBJECT
 
 private slots:
-    void debians_client_takes_the_fake_for_a_namenode_data()
+    void real_client_accepts_the_fake_namenode_data()
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QString>("expected");
@@ -59,7 +59,7 @@ private slots:
         QTest::newRow("ls -l") << QStringList{u"ls"_s, u"-l"_s, u"/readme.txt"_s}
                                << u"-rwxr-x--- das analytics 42 Dec 13 2015 /readme.txt"_s;
     }
-    void debians_client_takes_the_fake_for_a_namenode()
+    void real_client_accepts_the_fake_namenode()
     {
         DAS_NEEDS_PROGRAM("hdfs");
         QFETCH(const QStringList, arguments);
@@ -70,14 +70,14 @@ private slots:
         QCOMPARE(server.user(), "das-tester");
     }
 
-    void debians_client_is_refused_by_the_fake_data()
+    void real_client_is_refused_by_an_unavailable_fake_namenode_data()
     {
         QTest::addColumn<State>("state");
         QTest::newRow("standby") << State::Standby;
         QTest::newRow("Kerberos only") << State::KerberosOnly;
         QTest::newRow("old version") << State::OldVersion;
     }
-    void debians_client_is_refused_by_the_fake()
+    void real_client_is_refused_by_an_unavailable_fake_namenode()
     {
         DAS_NEEDS_PROGRAM("hdfs");
         QFETCH(const State, state);
@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(clientSays(server.port(), {u"df"_s}), QString());
     }
 
-    void an_active_namenode_passes()
+    void active_namenode_passes()
     {
         const FakeNameNode server({});
         const QList<ProbeReport> reports = test::reportsOf(taskFor(server.port()));
@@ -109,7 +109,7 @@ private slots:
                                     "setSafeMode", "getServerDefaults", "getFileInfo"}));
     }
 
-    void what_is_wrong_is_the_only_issue_data()
+    void each_problem_affects_only_its_own_check_data()
     {
         QTest::addColumn<FakeNameNode::Setup>("setup");
         QTest::addColumn<QString>("check");
@@ -148,7 +148,7 @@ private slots:
         QTest::newRow("version is a secret")
             << Setup{.tellsVersion = false} << u"server"_s << ProbeStatus::Passed << u"superuser"_s;
     }
-    void what_is_wrong_is_the_only_issue()
+    void each_problem_affects_only_its_own_check()
     {
         QFETCH(const FakeNameNode::Setup, setup);
         QFETCH(const QString, check);
@@ -173,7 +173,7 @@ private slots:
         QVERIFY(!isBefore);
     }
 
-    void what_joined_is_read_from_the_web_pages()
+    void live_data_nodes_are_parsed_from_the_web_response()
     {
         const QByteArray page = "HTTP/1.1 200 OK\r\n\r\n{\"beans\": [{\"LiveNodes\": "
                                 "\"{\\\"dn1\\\": {\\\"xferaddr\\\": "
@@ -183,7 +183,7 @@ private slots:
             QCOMPARE(dataNodesIn(page.first(size)), QStringList());
     }
 
-    void a_name_without_a_port_may_be_that_of_several()
+    void name_without_a_port_hints_at_an_ha_nameservice()
     {
         const QList<ProbeReport> reports =
             test::reportsOf(tasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
@@ -191,11 +191,11 @@ private slots:
                  qPrintable(test::textOf(reports)));
     }
 
-    void faults_are_named_within_the_budget_data()
+    void faults_are_reported_within_the_timeout_data()
     {
         test::addFaultRows({u"Hadoop RPC"_s, u"is not a NameNode: it "_s, {}});
     }
-    void faults_are_named_within_the_budget()
+    void faults_are_reported_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
@@ -212,7 +212,7 @@ private slots:
             QCOMPARE(report.status, ProbeStatus::Skipped);
     }
 
-    void a_test_that_is_cancelled_ends_soon()
+    void cancelled_test_ends_promptly()
     {
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;

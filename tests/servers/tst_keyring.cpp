@@ -56,13 +56,13 @@ class TestKeyring : public QObject {
 
 private slots:
     void initTestCase();
-    void without_a_bus();
-    void a_bus_without_a_ring();
+    void missing_session_bus_reports_no_keyring();
+    void bus_without_a_keyring_service_reports_no_keyring();
     void without_libsecret_nothing_is_written_in_plain_text();
-    void a_ring_that_never_answers();
-    void keeps_finds_and_deletes();
-    void a_locked_ring();
-    void no_answer_comes_after_the_ring_is_gone();
+    void silent_keyring_times_out();
+    void password_is_stored_read_and_deleted();
+    void locked_keyring_refuses_reads_and_writes();
+    void no_reply_arrives_after_the_keyring_object_is_destroyed();
     void cleanupTestCase();
 
 private:
@@ -78,7 +78,7 @@ void TestKeyring::initTestCase()
     QVERIFY(m_session.start());
 }
 
-void TestKeyring::without_a_bus()
+void TestKeyring::missing_session_bus_reports_no_keyring()
 {
     DesktopKeyring ring(10s);
     QCOMPARE(read(ring, kAccount).kind, KeyringReply::NoKeyring);
@@ -86,7 +86,7 @@ void TestKeyring::without_a_bus()
     QCOMPARE(remove(ring, kAccount), KeyringReply::NoKeyring);
 }
 
-void TestKeyring::a_bus_without_a_ring()
+void TestKeyring::bus_without_a_keyring_service_reports_no_keyring()
 {
     qputenv("DBUS_SESSION_BUS_ADDRESS", m_session.address().toUtf8());
     DesktopKeyring ring(10s);
@@ -110,12 +110,13 @@ void TestKeyring::without_libsecret_nothing_is_written_in_plain_text()
     environment.insert(u"LD_LIBRARY_PATH"_s, libraries.path());
     QProcess without;
     without.setProcessEnvironment(environment);
-    without.start(QCoreApplication::applicationFilePath(), {u"a_bus_without_a_ring"_s});
+    without.start(QCoreApplication::applicationFilePath(),
+                  {u"bus_without_a_keyring_service_reports_no_keyring"_s});
     QVERIFY(without.waitForFinished());
     QVERIFY2(without.exitCode() == 0, without.readAllStandardOutput().constData());
 }
 
-void TestKeyring::a_ring_that_never_answers()
+void TestKeyring::silent_keyring_times_out()
 {
     const test::SilentKeyring silent(m_session.address());
     QVERIFY(silent.isThere());
@@ -129,7 +130,7 @@ void TestKeyring::a_ring_that_never_answers()
     QVERIFY(silent.calls() > 0);
 }
 
-void TestKeyring::keeps_finds_and_deletes()
+void TestKeyring::password_is_stored_read_and_deleted()
 {
     QVERIFY(m_session.startRing());
     DesktopKeyring ring(10s);
@@ -147,7 +148,7 @@ void TestKeyring::keeps_finds_and_deletes()
     QCOMPARE(remove(ring, kAccount), KeyringReply::Done);
 }
 
-void TestKeyring::a_locked_ring()
+void TestKeyring::locked_keyring_refuses_reads_and_writes()
 {
     {
         DesktopKeyring ring(10s);
@@ -165,7 +166,7 @@ void TestKeyring::a_locked_ring()
     QVERIFY(clock.elapsed() < 20000);
 }
 
-void TestKeyring::no_answer_comes_after_the_ring_is_gone()
+void TestKeyring::no_reply_arrives_after_the_keyring_object_is_destroyed()
 {
     bool isAnswered = false;
     {

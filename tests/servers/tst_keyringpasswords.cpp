@@ -27,13 +27,13 @@ class TestRingPasswords : public QObject {
 
 private slots:
     void initTestCase();
-    void are_found_in_the_ring();
-    void of_another_account_are_not_taken();
-    void of_the_environment_come_first();
-    void in_a_locked_ring_are_asked_for();
-    void without_a_ring_are_asked_for_data();
-    void without_a_ring_are_asked_for();
-    void of_a_silent_ring_are_not_waited_for();
+    void passwords_are_read_from_the_keyring();
+    void password_of_another_server_is_not_used();
+    void environment_takes_precedence_over_the_keyring();
+    void password_is_reported_missing_if_the_keyring_is_locked();
+    void password_is_reported_missing_without_a_keyring_data();
+    void password_is_reported_missing_without_a_keyring();
+    void silent_keyring_times_out();
     void cleanupTestCase();
 
 private:
@@ -80,7 +80,7 @@ void TestRingPasswords::keep(const QString &key, const QString &password)
     QCOMPARE(answer->kind, KeyringReply::Done);
 }
 
-void TestRingPasswords::are_found_in_the_ring()
+void TestRingPasswords::passwords_are_read_from_the_keyring()
 {
     QVERIFY(m_session.startRing());
     keep(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
@@ -95,7 +95,7 @@ void TestRingPasswords::are_found_in_the_ring()
     QVERIFY(!(good.out + good.err).contains("of the ring"));
 }
 
-void TestRingPasswords::of_another_account_are_not_taken()
+void TestRingPasswords::password_of_another_server_is_not_used()
 {
     QFile plan(m_session.path(u"cluster/sample.dasplan"_s));
     QVERIFY(plan.open(QIODevice::ReadOnly));
@@ -108,7 +108,7 @@ void TestRingPasswords::of_another_account_are_not_taken()
     QVERIFY2(run.err.contains(kIsNeeded), run.err.constData());
 }
 
-void TestRingPasswords::of_the_environment_come_first()
+void TestRingPasswords::environment_takes_precedence_over_the_keyring()
 {
     QProcessEnvironment environment = m_session.environment();
     environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, u"of the environment ${"_s);
@@ -116,7 +116,7 @@ void TestRingPasswords::of_the_environment_come_first()
     QVERIFY2(run.err.contains("mysql.password contains ${"), run.err.constData());
 }
 
-void TestRingPasswords::in_a_locked_ring_are_asked_for()
+void TestRingPasswords::password_is_reported_missing_if_the_keyring_is_locked()
 {
     m_session.stopRing();
     QVERIFY(m_session.startRing(false));
@@ -126,7 +126,7 @@ void TestRingPasswords::in_a_locked_ring_are_asked_for()
     m_session.stopRing();
 }
 
-void TestRingPasswords::without_a_ring_are_asked_for_data()
+void TestRingPasswords::password_is_reported_missing_without_a_keyring_data()
 {
     QTest::addColumn<QString>("address");
     QTest::newRow("no bus") << QString();
@@ -135,7 +135,7 @@ void TestRingPasswords::without_a_ring_are_asked_for_data()
     QTest::newRow("a bus without a ring") << m_session.address();
 }
 
-void TestRingPasswords::without_a_ring_are_asked_for()
+void TestRingPasswords::password_is_reported_missing_without_a_keyring()
 {
     QFETCH(QString, address);
     QProcessEnvironment environment = m_session.environment();
@@ -148,7 +148,7 @@ void TestRingPasswords::without_a_ring_are_asked_for()
     QVERIFY(clock.elapsed() < 4000);
 }
 
-void TestRingPasswords::of_a_silent_ring_are_not_waited_for()
+void TestRingPasswords::silent_keyring_times_out()
 {
     const test::SilentKeyring silent(m_session.address());
     QVERIFY(silent.isThere());

@@ -85,7 +85,7 @@ private slots:
                                       u"SET GLOBAL sql_mode = 'STRICT_TRANS_TABLES'"_s}));
     }
 
-    void what_is_missing_is_created_once()
+    void missing_databases_are_created_once()
     {
         QVERIFY(dropDatabases());
         const ProbeReport before = reportOf(probe(), u"databases"_s);
@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(characterSetOf(u"regdb"_s), u"utf8mb3"_s);
     }
 
-    void a_healthy_server_passes()
+    void healthy_server_passes()
     {
         QVERIFY_OK(createMissingDatabases(input()));
         const QList<ProbeReport> reports = probe();
@@ -119,7 +119,7 @@ private slots:
         QVERIFY(!test::textOf(reports).contains(kPassword));
     }
 
-    void the_probe_changes_nothing()
+    void probe_changes_nothing()
     {
         QVERIFY(dropDatabases());
         const QList<QStringList> before = m_server.rows(u"SHOW DATABASES"_s);
@@ -128,7 +128,7 @@ private slots:
         QVERIFY_OK(createMissingDatabases(input()));
     }
 
-    void each_broken_thing_is_the_one_failure_data()
+    void each_problem_affects_only_its_own_check_data()
     {
         QTest::addColumn<QStringList>("breakIt");
         QTest::addColumn<QString>("user");
@@ -181,7 +181,7 @@ private slots:
             << QStringList{u"SET GLOBAL sql_mode = 'TRADITIONAL,ANSI_QUOTES,NO_BACKSLASH_ESCAPES'"_s}
             << u"das"_s << warned << u"settings"_s << u"NO_ZERO_DATE"_s;
     }
-    void each_broken_thing_is_the_one_failure()
+    void each_problem_affects_only_its_own_check()
     {
         QFETCH(const QStringList, breakIt);
         QFETCH(const ProbeStatus, status);
@@ -202,7 +202,7 @@ private slots:
         QVERIFY(!text.contains(kPassword));
     }
 
-    void a_wrong_password_is_told_from_none_data()
+    void wrong_password_is_distinguished_from_a_missing_one_data()
     {
         QTest::addColumn<QString>("password");
         QTest::addColumn<QString>("words");
@@ -213,7 +213,7 @@ private slots:
         QTest::newRow("wrong, encrypted")
             << u"hunter2 is not it"_s << u"wrong user or password"_s << QString();
     }
-    void a_wrong_password_is_told_from_none()
+    void wrong_password_is_distinguished_from_a_missing_one()
     {
         QFETCH(const QString, password);
         QFETCH(const QString, words);
@@ -229,14 +229,14 @@ private slots:
         QVERIFY(password.isEmpty() || !test::textOf(reports).contains(password));
     }
 
-    void a_database_of_wide_characters_is_told_for_the_version_it_hurts_data()
+    void utf8mb4_database_is_reported_for_the_affected_versions_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<ProbeStatus>("status");
         QTest::newRow("3.1.0 has a script for it") << u"wso2das-3.1.0"_s << ProbeStatus::Passed;
         QTest::newRow("3.0.0 has none") << u"wso2das-3.0.0"_s << ProbeStatus::Warned;
     }
-    void a_database_of_wide_characters_is_told_for_the_version_it_hurts()
+    void utf8mb4_database_is_reported_for_the_affected_versions()
     {
         QFETCH(const QString, product);
         m_plan = samplePlan(Pattern::FullyDistributed, product);
@@ -249,7 +249,7 @@ private slots:
                  u"utf8mb4"_s);
     }
 
-    void short_index_keys_fail_with_wide_characters()
+    void utf8mb4_fails_with_the_compact_row_format()
     {
         QVERIFY(m_server.execute({u"SET GLOBAL innodb_default_row_format = COMPACT"_s,
                                   u"ALTER DATABASE regdb CHARACTER SET utf8mb4"_s}));
@@ -262,7 +262,7 @@ private slots:
                     .hint.contains(u"ALTER DATABASE `regdb` CHARACTER SET latin1"_s));
     }
 
-    void tables_that_are_there_need_no_script()
+    void existing_tables_need_no_script()
     {
         m_plan.nodes = {m_plan.nodes.first()};
         QVERIFY(m_server.execute({u"SET GLOBAL sql_mode = 'NO_ZERO_DATE'"_s}));
@@ -280,7 +280,7 @@ private slots:
                  u"dbscripts/metrics/mysql.sql"_s);
     }
 
-    void what_the_url_options_ask_of_encryption_counts_data()
+    void url_parameters_control_encryption_data()
     {
         QTest::addColumn<QString>("options");
         QTest::addColumn<ProbeStatus>("status");
@@ -292,7 +292,7 @@ private slots:
         QTest::newRow("on, checked") << u"useSSL=true"_s << ProbeStatus::Warned << true;
         QTest::newRow("demanded") << u"sslMode=REQUIRED"_s << ProbeStatus::Passed << true;
     }
-    void what_the_url_options_ask_of_encryption_counts()
+    void url_parameters_control_encryption()
     {
         QFETCH(const QString, options);
         QFETCH(bool, isUsed);
@@ -309,7 +309,7 @@ private slots:
         QCOMPARE(reportOf(reports, u"sign-in"_s).status, ProbeStatus::Passed);
     }
 
-    void names_are_quoted_whatever_they_hold()
+    void names_with_special_characters_are_quoted()
     {
         const QString odd = u"a`b'c\"d\\e ß%_;--"_s;
         m_plan.nodes.first().database = odd;
@@ -326,7 +326,7 @@ private slots:
         QVERIFY(m_server.execute({u"DROP DATABASE "_s + quoted(odd)}));
     }
 
-    void creation_that_is_refused_says_why_data()
+    void refused_creation_reports_the_reason_data()
     {
         QTest::addColumn<QString>("user");
         QTest::addColumn<QString>("password");
@@ -335,7 +335,7 @@ private slots:
                                 << u"reader does not have the privileges"_s;
         QTest::newRow("password") << u"das"_s << u"wrong"_s << u"wrong user or password"_s;
     }
-    void creation_that_is_refused_says_why()
+    void refused_creation_reports_the_reason()
     {
         QFETCH(const QString, user);
         QFETCH(const QString, password);
@@ -348,7 +348,7 @@ private slots:
         QVERIFY(!m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{u"userdb_new"_s}));
     }
 
-    void what_was_created_before_a_refusal_is_said()
+    void error_lists_the_databases_created_before_it()
     {
         QVERIFY(m_server.execute(account(u"some"_s, u"ALL PRIVILEGES ON `das%`.*"_s)));
         m_plan.connection().user = u"some"_s;
@@ -358,7 +358,7 @@ private slots:
         QVERIFY(m_server.execute({u"DROP DATABASE das_first"_s}));
     }
 
-    void the_verbs_do_the_same()
+    void command_line_creates_and_tests_the_databases()
     {
         QVERIFY(dropDatabases());
         QFile file(m_folder.filePath(u"x.dasplan"_s));
@@ -393,7 +393,7 @@ private slots:
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
     }
 
-    void each_fault_is_named_within_the_budget_data()
+    void each_fault_is_reported_within_the_timeout_data()
     {
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<QString>("words");
@@ -405,7 +405,7 @@ private slots:
         QTest::newRow("garbage") << Fault::Garbage << u"is not a MySQL server"_s;
         QTest::newRow("wrong protocol") << Fault::WrongProtocol << u"it responds with HTTP"_s;
     }
-    void each_fault_is_named_within_the_budget()
+    void each_fault_is_reported_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
@@ -422,7 +422,7 @@ private slots:
         QVERIFY_ERROR(createMissingDatabases(input(), 500ms), words);
     }
 
-    void no_encryption_where_it_is_demanded_fails()
+    void missing_encryption_fails_when_it_is_required()
     {
         m_server.stop();
         // MariaDB 11 makes a certificate of its own.
@@ -438,7 +438,7 @@ private slots:
         QCOMPARE(reportOf(probe(), u"tls"_s).status, ProbeStatus::Passed);
     }
 
-    void names_that_differ_by_case_are_one_where_case_does_not_count()
+    void names_differing_by_case_collide_on_a_case_insensitive_server()
     {
         m_server.stop();
         QVERIFY2(start({u"--lower-case-table-names=1"_s}), m_server.output().constData());

@@ -68,7 +68,7 @@ class TestMysqlSession : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_server_that_turns_away_says_why_data()
+    void refused_connection_reports_the_reason_data()
     {
         QTest::addColumn<QByteArray>("body");
         QTest::addColumn<QString>("words");
@@ -79,7 +79,7 @@ private slots:
         QTest::newRow("full") << "\xff\x10\x04#08004Too many connections"_ba
                               << u"has too many connections"_s;
     }
-    void a_server_that_turns_away_says_why()
+    void refused_connection_reports_the_reason()
     {
         QFETCH(const QByteArray, body);
         QFETCH(const QString, words);
@@ -90,7 +90,7 @@ private slots:
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
     }
 
-    void one_that_stalls_after_its_greeting_keeps_nobody_waiting()
+    void stall_after_the_greeting_times_out()
     {
         const Actor actor([](Actor &a, QTcpSocket &socket) {
             a.say(socket, greeting("mysql_native_password"));
@@ -108,7 +108,7 @@ private slots:
                  qPrintable(report.summary));
     }
 
-    void encryption_that_breaks_off_is_the_one_failure()
+    void aborted_tls_handshake_fails_the_encryption_check()
     {
         const Actor actor([](Actor &a, QTcpSocket &socket) {
             a.say(socket, greeting("mysql_native_password", true));
@@ -123,7 +123,7 @@ private slots:
         QCOMPARE(test::reportOf(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
     }
 
-    void encryption_that_was_offered_at_first_is_insisted_on()
+    void session_is_not_downgraded_after_encryption_was_offered()
     {
         bool offersTls = true;
         Actor actor([&offersTls](Actor &a, QTcpSocket &socket) {
@@ -136,7 +136,7 @@ private slots:
         QCOMPARE(actor.heard(), QByteArray());
     }
 
-    void a_stalled_handshake_keeps_nobody_waiting()
+    void stalled_tls_handshake_times_out()
     {
         const Actor actor([](Actor &a, QTcpSocket &socket) {
             a.say(socket, greeting("mysql_native_password", true));
@@ -156,7 +156,7 @@ private slots:
                  qPrintable(report.summary));
     }
 
-    void a_cancel_ends_a_session_at_once()
+    void cancel_ends_a_session_immediately()
     {
         const Actor actor([](Actor &a, QTcpSocket &socket) {
             a.say(socket, greeting("mysql_native_password"));
@@ -171,14 +171,14 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 200 + 500);
     }
 
-    void the_password_is_never_sent_in_the_clear_data()
+    void password_is_never_sent_in_clear_text_data()
     {
         QTest::addColumn<QByteArray>("plugin");
         QTest::newRow("is not encrypted") << "mysql_clear_password"_ba;
         QTest::newRow("asked at the terminal") << "dialog"_ba;
         QTest::newRow("old") << "mysql_old_password"_ba;
     }
-    void the_password_is_never_sent_in_the_clear()
+    void password_is_never_sent_in_clear_text()
     {
         QFETCH(const QByteArray, plugin);
         Actor actor([&plugin](Actor &a, QTcpSocket &socket) {
@@ -196,7 +196,7 @@ private slots:
         QVERIFY(!heard.contains(kPassword.toUtf8()));
     }
 
-    void caching_sha2_goes_as_far_as_the_key()
+    void caching_sha2_requests_the_public_key()
     {
         constexpr char kFullSignIn = 4;
         constexpr char kAsksForKey = 2;
@@ -232,7 +232,7 @@ private slots:
                  qPrintable(session.errorText()));
     }
 
-    void no_local_file_is_handed_over()
+    void local_file_is_never_sent_to_the_server()
     {
         Actor actor([](Actor &a, QTcpSocket &socket) {
             a.say(socket, greeting("mysql_native_password"));
@@ -252,7 +252,7 @@ private slots:
         QVERIFY(!actor.heard().contains("root:"));
     }
 
-    void an_answer_without_end_is_cut_off()
+    void endless_response_is_cut_off()
     {
         Actor actor([](Actor &a, QTcpSocket &socket) {
             a.say(socket, greeting("mysql_native_password"));

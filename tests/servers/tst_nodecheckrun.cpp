@@ -71,7 +71,7 @@ private slots:
         writeSettings();
     }
 
-    void new_host_is_shown_and_trusted_only_when_somebody_says_so()
+    void new_host_key_is_shown_and_trusted_only_on_request()
     {
         const test::CliRun unasked = look();
         QVERIFY2(unasked.exitCode == ExitNo, unasked.err.constData());
@@ -83,7 +83,7 @@ private slots:
         QVERIFY(!look().err.contains("new key"));
     }
 
-    void node_says_what_it_lacks()
+    void node_reports_its_missing_requirements()
     {
         const test::CliRun lacking = look();
         QCOMPARE(lacking.exitCode, int(ExitNo));

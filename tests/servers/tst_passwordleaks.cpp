@@ -43,21 +43,21 @@ class TestPasswordLeaks : public QObject {
 
 private slots:
     void initTestCase();
-    void without_passwords();
-    void rollout();
-    void probes();
-    void databases();
-    void shows_and_writes_data();
-    void shows_and_writes();
-    void writes_newer_passwords_and_puts_back();
-    void reads_homes();
-    void reads_snapshots();
-    void fails_to_write();
-    void is_killed_while_it_writes_data();
-    void is_killed_while_it_writes();
-    void refuses_passwords();
-    void meets_files_that_hold_them();
-    void every_verb_was_run();
+    void verbs_without_passwords_leak_nothing();
+    void rollout_leaks_no_password();
+    void probe_leaks_no_password();
+    void databases_verb_leaks_no_password();
+    void diff_bundle_and_apply_leak_no_password_data();
+    void diff_bundle_and_apply_leak_no_password();
+    void password_change_and_restore_leak_no_password();
+    void importing_homes_leaks_no_password();
+    void importing_snapshots_leaks_no_password();
+    void failed_write_leaks_no_password();
+    void kill_during_a_write_leaks_no_password_data();
+    void kill_during_a_write_leaks_no_password();
+    void refused_passwords_are_not_leaked();
+    void broken_input_files_do_not_leak_their_passwords();
+    void every_verb_was_tested_for_leaks();
     void cleanup() { m_scene.checkFiles(); }
 
 private:
@@ -117,7 +117,7 @@ void TestPasswordLeaks::keepInRing(const QString &key, const QString &password)
     QCOMPARE(answer->kind, KeyringReply::Done);
 }
 
-void TestPasswordLeaks::without_passwords()
+void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
 {
     QCOMPARE(run({u"products"_s, u"--check"_s}).exitCode, 0);
     QCOMPARE(run({u"explain"_s}).exitCode, 0);
@@ -128,7 +128,7 @@ void TestPasswordLeaks::without_passwords()
     QCOMPARE(run({u"verify"_s, plan()}).exitCode, 3); // nothing has run
 }
 
-void TestPasswordLeaks::rollout()
+void TestPasswordLeaks::rollout_leaks_no_password()
 {
     // What Ansible's own processes do is not ours; this one reaches no host.
     const QString programs = m_scene.given(u"programs"_s);
@@ -140,7 +140,7 @@ void TestPasswordLeaks::rollout()
     QVERIFY2(refused.exitCode == 1 || refused.exitCode == 3, refused.err.constData());
 }
 
-void TestPasswordLeaks::probes()
+void TestPasswordLeaks::probe_leaks_no_password()
 {
     const QStringList good{u"probe"_s, servers(), u"--only"_s, u"mysql,svn"_s};
     const TracedRun passed = run(good, File);
@@ -160,7 +160,7 @@ void TestPasswordLeaks::probes()
              1);
 }
 
-void TestPasswordLeaks::databases()
+void TestPasswordLeaks::databases_verb_leaks_no_password()
 {
     QCOMPARE(run({u"databases"_s, servers()}).exitCode, 0);
     const TracedRun created = run({u"databases"_s, servers(), u"--create"_s}, File);
@@ -170,7 +170,7 @@ void TestPasswordLeaks::databases()
     QCOMPARE(run({u"databases"_s, path(u"nobody.dasplan"_s), u"--create"_s}, File).exitCode, 3);
 }
 
-void TestPasswordLeaks::shows_and_writes_data()
+void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password_data()
 {
     QTest::addColumn<int>("source");
     QTest::newRow("key ring") << int(Ring);
@@ -178,7 +178,7 @@ void TestPasswordLeaks::shows_and_writes_data()
     QTest::newRow("file") << int(File);
 }
 
-void TestPasswordLeaks::shows_and_writes()
+void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password()
 {
     QFETCH(int, source);
     const auto from = test::PasswordSource(source);
@@ -197,7 +197,7 @@ void TestPasswordLeaks::shows_and_writes()
     QCOMPARE(run(QStringList{u"restore"_s} + homes).exitCode, 0);
 }
 
-void TestPasswordLeaks::writes_newer_passwords_and_puts_back()
+void TestPasswordLeaks::password_change_and_restore_leak_no_password()
 {
     QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kOld).exitCode, 0);
     QCOMPARE(run({u"diff"_s, plan()}, File, LeakScene::kNew).exitCode, 1);
@@ -214,7 +214,7 @@ void TestPasswordLeaks::writes_newer_passwords_and_puts_back()
     QCOMPARE(run({u"restore"_s, home, u"--force"_s}).exitCode, 0);
 }
 
-void TestPasswordLeaks::reads_homes()
+void TestPasswordLeaks::importing_homes_leaks_no_password()
 {
     QStringList homes;
     for (const NodePlan &node : m_plan.nodes)
@@ -226,7 +226,7 @@ void TestPasswordLeaks::reads_homes()
     run({u"check"_s, path(u"found.dasplan"_s)});
 }
 
-void TestPasswordLeaks::reads_snapshots()
+void TestPasswordLeaks::importing_snapshots_leaks_no_password()
 {
     const QString script = path(u"snapshot.sh"_s);
     QVERIFY_OK(writeFile(script, run({u"snapshot-script"_s}).out, kPublicFile));
@@ -244,7 +244,7 @@ void TestPasswordLeaks::reads_snapshots()
     run({u"diff"_s, found}, File, LeakScene::kNew);
 }
 
-void TestPasswordLeaks::fails_to_write()
+void TestPasswordLeaks::failed_write_leaks_no_password()
 {
     QVERIFY_OK(writeFile(path(u"inTheWay"_s), "x", kPublicFile));
     QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"inTheWay/x"_s)}, File).exitCode, 3);
@@ -261,7 +261,7 @@ void TestPasswordLeaks::fails_to_write()
 #endif
 }
 
-void TestPasswordLeaks::is_killed_while_it_writes_data()
+void TestPasswordLeaks::kill_during_a_write_leaks_no_password_data()
 {
     QTest::addColumn<QString>("signal");
     QTest::addColumn<int>("when");
@@ -271,7 +271,7 @@ void TestPasswordLeaks::is_killed_while_it_writes_data()
     }
 }
 
-void TestPasswordLeaks::is_killed_while_it_writes()
+void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
 {
     QFETCH(QString, signal);
     QFETCH(int, when);
@@ -289,7 +289,7 @@ void TestPasswordLeaks::is_killed_while_it_writes()
     run({u"bundle"_s, plan(), u"--out"_s, path(u"killed"_s)}, File, LeakScene::kNew, inject);
 }
 
-void TestPasswordLeaks::refuses_passwords()
+void TestPasswordLeaks::refused_passwords_are_not_leaked()
 {
     for (const QString &unfit : {u"${"_s, u"\u0001"_s}) {
         const QString file = m_scene.given(LeakScene::kUnfit.name);
@@ -309,7 +309,7 @@ void TestPasswordLeaks::refuses_passwords()
 }
 
 /// Homes, plans and logs that hold a password already, and are not as they should be.
-void TestPasswordLeaks::meets_files_that_hold_them()
+void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 {
     const ClusterPlan broken = test::samplePlanWithHomes(m_scene.given(u"broken"_s));
     const QByteArray secret = LeakScene::kOld.mysqlCore;
@@ -343,7 +343,7 @@ void TestPasswordLeaks::meets_files_that_hold_them()
 }
 
 /// A verb that is not run above is a verb nobody has looked at.
-void TestPasswordLeaks::every_verb_was_run()
+void TestPasswordLeaks::every_verb_was_tested_for_leaks()
 {
     const QString help = QString::fromUtf8(run({u"--help"_s}).out)
                              .section(u"\nVerbs:"_s, 1)

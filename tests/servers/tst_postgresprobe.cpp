@@ -79,7 +79,7 @@ private slots:
         m_secrets = {{kDatabasePasswordName, kPassword}};
     }
 
-    void what_is_missing_is_created_once()
+    void missing_databases_are_created_once()
     {
         const QList<ProbeReport> before = probe();
         QCOMPARE(reportOf(before, u"databases"_s).status, ProbeStatus::Warned);
@@ -102,7 +102,7 @@ private slots:
                 .contains("das"));
     }
 
-    void a_healthy_server_passes()
+    void healthy_server_passes()
     {
         QVERIFY_OK(createMissingDatabases(input()));
         const QList<ProbeReport> reports = probe();
@@ -133,7 +133,7 @@ private slots:
         QVERIFY(!m_server.run({u"DROP TABLE reg_path, reg_log"_s}, u"regdb"_s).isEmpty());
     }
 
-    void each_broken_thing_is_the_one_failure_data()
+    void each_problem_affects_only_its_own_check_data()
     {
         QTest::addColumn<QStringList>("breakIt"); // "DATABASE: STATEMENT", or a statement
         QTest::addColumn<QString>("user");
@@ -181,7 +181,7 @@ private slots:
             << QStringList{u"ALTER ROLE das SET default_transaction_read_only = on"_s} << u"das"_s
             << failed << u"settings"_s << u"read-only"_s;
     }
-    void each_broken_thing_is_the_one_failure()
+    void each_problem_affects_only_its_own_check()
     {
         QVERIFY_OK(createMissingDatabases(input()));
         QFETCH(const QStringList, breakIt);
@@ -209,14 +209,14 @@ private slots:
         QVERIFY(!text.contains(kPassword));
     }
 
-    void a_wrong_password_is_told_from_none_data()
+    void wrong_password_is_distinguished_from_a_missing_one_data()
     {
         QTest::addColumn<QString>("password");
         QTest::addColumn<QString>("words");
         QTest::newRow("wrong") << u"hunter2 is not it"_s << u"wrong user or password"_s;
         QTest::newRow("none") << QString() << u"needs a password"_s;
     }
-    void a_wrong_password_is_told_from_none()
+    void wrong_password_is_distinguished_from_a_missing_one()
     {
         QFETCH(const QString, password);
         QFETCH(const QString, words);
@@ -229,7 +229,7 @@ private slots:
         QVERIFY_ERROR(createMissingDatabases(input()), words);
     }
 
-    void a_driver_that_does_not_know_the_password_is_told_data()
+    void driver_too_old_for_the_password_method_is_reported_data()
     {
         QTest::addColumn<QString>("jar");
         QTest::addColumn<ProbeStatus>("status");
@@ -238,14 +238,14 @@ private slots:
         QTest::newRow("9.4") << u"postgresql-9.4.1212.jar"_s << ProbeStatus::Failed;
         QTest::newRow("none chosen") << QString() << ProbeStatus::Warned;
     }
-    void a_driver_that_does_not_know_the_password_is_told()
+    void driver_too_old_for_the_password_method_is_reported()
     {
         QFETCH(const QString, jar);
         m_plan.connection().driverJar = jar;
         QTEST(reportOf(probe(), u"driver"_s).status, "status");
     }
 
-    void every_driver_knows_an_md5_password()
+    void old_driver_passes_with_an_md5_password()
     {
         QVERIFY(!m_server
                      .run(QStringList{u"SET password_encryption = 'md5'"_s} +
@@ -258,7 +258,7 @@ private slots:
         QCOMPARE(reportOf(reports, u"driver"_s).status, ProbeStatus::Passed);
     }
 
-    void the_jar_that_goes_to_the_nodes_is_tried()
+    void driver_jar_for_the_nodes_is_tested()
     {
         DAS_NEEDS_PROGRAM("java");
         const QString jar = u"/usr/share/java/postgresql.jar"_s;
@@ -282,7 +282,7 @@ private slots:
 
     /// There is no client but the jar; this one speaks to PostgreSQL, in which Oracle's query
     /// works.
-    void oracle_is_tried_with_the_jar_alone()
+    void oracle_is_tested_with_the_driver_jar_only()
     {
         DAS_NEEDS_PROGRAM("java");
         QVERIFY(!m_server
@@ -310,7 +310,7 @@ private slots:
         QVERIFY(!test::textOf(refused).contains(u"wrong\""_s));
     }
 
-    void a_server_too_old_for_the_product_is_told_data()
+    void server_too_old_for_the_product_is_reported_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("version");
@@ -319,7 +319,7 @@ private slots:
         QTest::newRow("3.1.0 on 9.5") << u"wso2das-3.1.0"_s << 90500 << ProbeStatus::Passed;
         QTest::newRow("3.0.0 on 9.4") << u"wso2das-3.0.0"_s << 90426 << ProbeStatus::Passed;
     }
-    void a_server_too_old_for_the_product_is_told()
+    void server_too_old_for_the_product_is_reported()
     {
         QFETCH(const QString, product);
         QFETCH(const int, version);
@@ -329,7 +329,7 @@ private slots:
         QTEST(checkServerSettings(old, server).status, "status");
     }
 
-    void a_schema_of_its_own_is_looked_into()
+    void custom_schema_is_checked_for_existence()
     {
         QVERIFY_OK(createMissingDatabases(input()));
         m_plan.databases.metrics.schema = u"numbers"_s;
@@ -343,7 +343,7 @@ private slots:
         QCOMPARE(there.status, ProbeStatus::Passed);
     }
 
-    void each_purpose_is_tried_with_its_own_account()
+    void each_database_is_tested_with_its_own_user()
     {
         QVERIFY_OK(createMissingDatabases(input()));
         m_plan.databases.registry.user = u"reg"_s;
@@ -371,7 +371,7 @@ private slots:
         QCOMPARE(reportOf(refused, u"databases"_s).status, ProbeStatus::Passed);
     }
 
-    void names_are_quoted_whatever_they_hold()
+    void names_with_special_characters_are_quoted()
     {
         const QString odd = u"a`b'c\"d\\e ß%_;--"_s;
         m_plan.nodes.first().database = odd;
@@ -384,7 +384,7 @@ private slots:
         QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoted(odd)}).isEmpty());
     }
 
-    void the_verbs_do_the_same()
+    void command_line_creates_and_tests_the_databases()
     {
         QVERIFY(!m_server.run({u"DROP DATABASE IF EXISTS metrics"_s}).isEmpty());
         QFile file(m_folder.filePath(u"x.dasplan"_s));
@@ -403,7 +403,7 @@ private slots:
         QCOMPARE(QJsonDocument::fromJson(healthy.out).array().size(), 9);
     }
 
-    void each_fault_is_named_within_the_budget_data()
+    void each_fault_is_reported_within_the_timeout_data()
     {
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<QByteArray>("bytes");
@@ -426,7 +426,7 @@ private slots:
         QTest::newRow("silent after the sign-in") << Fault::None << openServer() << u"sign-in"_s
                                                   << u"did not finish the sign-in of das"_s;
     }
-    void each_fault_is_named_within_the_budget()
+    void each_fault_is_reported_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QByteArray, bytes);
@@ -447,7 +447,7 @@ private slots:
         QVERIFY_ERROR(createMissingDatabases(input(), 700ms), words);
     }
 
-    void a_server_that_changes_its_mind_gets_no_password_data()
+    void server_that_downgrades_authentication_gets_no_password_data()
     {
         const QByteArray scram = "R\0\0\0\x17\0\0\0\x0aSCRAM-SHA-256\0\0"_ba;
         const QByteArray md5 = "R\0\0\0\x0c\0\0\0\x05salt"_ba;
@@ -460,7 +460,7 @@ private slots:
         QTest::newRow("nothing, then clear text") << openServer() << clearText;
         QTest::newRow("clear text in the middle of SCRAM") << scram << scram + clearText;
     }
-    void a_server_that_changes_its_mind_gets_no_password()
+    void server_that_downgrades_authentication_gets_no_password()
     {
         QFETCH(QByteArray, first);
         QFETCH(const QByteArray, then);
@@ -481,7 +481,7 @@ private slots:
         QVERIFY(heard.contains("das") && !heard.contains("PgLeak7") && !heard.contains("md5"));
     }
 
-    void stopping_ends_what_hangs_at_once()
+    void cancel_ends_a_hanging_session_immediately()
     {
         const FaultServer server(Fault::None, openServer());
         QElapsedTimer clock;
@@ -498,7 +498,7 @@ private slots:
     }
 
     /// No server of Microsoft's was at hand: only that one that fails ends in time.
-    void sql_server_is_told_from_what_is_none_data()
+    void faulty_sql_server_fails_within_the_timeout_data()
     {
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<QString>("check");
@@ -506,7 +506,7 @@ private slots:
         QTest::newRow("silent") << Fault::Silent << u"sign-in"_s;
         QTest::newRow("wrong protocol") << Fault::WrongProtocol << u"sign-in"_s;
     }
-    void sql_server_is_told_from_what_is_none()
+    void faulty_sql_server_fails_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QString, check);
@@ -521,7 +521,7 @@ private slots:
                  qPrintable(test::textOf(reports)));
     }
 
-    void a_driver_that_is_not_installed_is_told()
+    void missing_driver_is_reported()
     {
         const ProbeRun run({}, 10s, [](const ProbeReport &) {});
         const Result<SqlReply> reply =
@@ -536,7 +536,7 @@ private:
     {
         return test::reportsOf(databaseProbe().tasks(input()).first(), budget);
     }
-    /// Undoes whatever a row of each_broken_thing_is_the_one_failure() did.
+    /// Undoes whatever a row of each_problem_affects_only_its_own_check() did.
     bool repair()
     {
         return !m_server

@@ -125,7 +125,7 @@ private slots:
             QVERIFY2(first.contains(key), qPrintable(key));
     }
 
-    void each_thing_broken_is_the_one_failure_data()
+    void each_broken_service_is_the_only_failure_data()
     {
         QTest::addColumn<QString>("broken");
         QTest::addColumn<QString>("failure");
@@ -143,7 +143,7 @@ private slots:
         QTest::newRow("zookeeper port") << u"zookeeper-port"_s << u"zookeeper/server"_s;
         QTest::newRow("port taken") << u"port-taken"_s << u"hosts/ports"_s;
     }
-    void each_thing_broken_is_the_one_failure()
+    void each_broken_service_is_the_only_failure()
     {
         QFETCH(const QString, broken);
         const test::FakeNameNode standby({.state = test::FakeNameNode::State::Standby});
@@ -187,7 +187,7 @@ private slots:
     }
 
     /// Nobody has to know its password for that.
-    void databases_are_created_beside_those_of_an_administrator()
+    void create_skips_databases_that_need_an_administrator()
     {
         DatabaseConnection oracle;
         changeType(oracle, *databaseTypeOf(u"jdbc:oracle:"_s));
@@ -207,7 +207,7 @@ private slots:
                  run.err.constData());
     }
 
-    void roll_out_waits_for_an_administrator()
+    void deployment_fails_if_an_administrator_must_create_databases()
     {
         const Result<QString> pack = writeSamplePack(m_folder.path());
         QVERIFY_OK(pack);
@@ -218,7 +218,7 @@ private slots:
                       u"An administrator must create the databases of SQL Server"_s);
     }
 
-    void only_names_the_probes_to_make()
+    void only_option_selects_the_probes()
     {
         const CliRun run = probe({u"--only"_s, u"hdfs,mysql"_s});
         QCOMPARE(run.exitCode, int(ExitDone));
@@ -229,7 +229,7 @@ private slots:
         QCOMPARE(probe({u"--timeout"_s, u"soon"_s}).exitCode, int(ExitUsage));
     }
 
-    void timeout_bounds_a_server_that_says_nothing()
+    void timeout_option_limits_the_wait_for_a_silent_server()
     {
         const test::FaultServer silent(test::Fault::Silent);
         m_plan.connection().port = silent.port();

@@ -77,7 +77,7 @@ class TestProbeFaults : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_probe_names_each_fault_within_its_budget_data()
+    void each_probe_reports_each_fault_within_its_timeout_data()
     {
         QTest::addColumn<QString>("probe");
         QTest::addColumn<Fault>("fault");
@@ -106,7 +106,7 @@ private slots:
             }
         }
     }
-    void each_probe_names_each_fault_within_its_budget()
+    void each_probe_reports_each_fault_within_its_timeout()
     {
         QFETCH(const QString, probe);
         QFETCH(const Fault, fault);
@@ -140,7 +140,7 @@ private slots:
         }
     }
 
-    void a_cancelled_probe_ends_long_before_its_budget_data()
+    void cancelled_probe_ends_long_before_its_timeout_data()
     {
         QTest::addColumn<QString>("probe");
         for (const Probe &probe : probeCatalog()) {
@@ -148,7 +148,7 @@ private slots:
                 QTest::addRow("%s", qPrintable(probe.name)) << probe.name;
         }
     }
-    void a_cancelled_probe_ends_long_before_its_budget()
+    void cancelled_probe_ends_long_before_its_timeout()
     {
         QFETCH(const QString, probe);
         const test::FaultServer server(Fault::Silent);

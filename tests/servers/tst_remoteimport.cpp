@@ -97,7 +97,7 @@ private slots:
         QVERIFY(m_network.setHome(m_cluster.path(u"user"_s)));
     }
 
-    void an_unknown_host_is_not_signed_in_to()
+    void import_does_not_sign_in_to_an_unknown_host()
     {
         const test::CliRun run = import({address()});
         QCOMPARE(run.exitCode, int(ExitFailure));
@@ -106,7 +106,7 @@ private slots:
         QVERIFY(!m_cluster.servers.front().output().contains("Accepted"));
     }
 
-    void members_are_left_alone_unless_somebody_agrees()
+    void other_members_are_not_contacted_without_confirmation()
     {
         const QByteArray before = m_cluster.servers.back().output();
         const test::CliRun run = import({address(), u"--new-keys"_s});
@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(m_cluster.servers.back().output(), before);
     }
 
-    void one_address_leads_to_all_nodes_and_no_password_comes_along()
+    void one_address_imports_all_nodes_without_passwords()
     {
         const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
@@ -130,7 +130,7 @@ private slots:
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
 
-    void the_window_asks_the_same_and_shows_the_changes_without_a_pack()
+    void window_imports_remotely_and_shows_changes_without_a_pack()
     {
         forgetHosts();
         test::WizardDriver driver(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
@@ -159,7 +159,7 @@ private slots:
         driver.shot(u"changes-of-snapshots"_s);
     }
 
-    void a_member_that_is_away_is_named()
+    void unreachable_member_is_reported()
     {
         m_cluster.servers.pop_back();
         const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});

@@ -84,7 +84,7 @@ private slots:
         qputenv(kSvnPasswordVariable, "svn-$x €{% -Passw0rd");
     }
 
-    void host_that_cannot_be_reached_leaves_every_host_as_it_is()
+    void unreachable_host_leaves_every_host_unchanged()
     {
         const auto down = std::next(m_cluster.servers.begin());
         m_cluster.servers.erase(down);
@@ -103,7 +103,7 @@ private slots:
     }
 
     /// The server does not know the account yet.
-    void databases_that_cannot_be_made_keep_every_server_from_starting()
+    void failed_database_creation_prevents_every_server_start()
     {
         const test::CliRun refused = run();
         QCOMPARE(refused.exitCode, int(ExitNo));
@@ -117,7 +117,7 @@ private slots:
                                  u"GRANT ALL PRIVILEGES ON *.* TO 'das'@'127.0.0.1'"_s}));
     }
 
-    void run_ends_with_its_step_when_the_program_is_killed()
+    void killing_the_program_ends_the_run_and_removes_its_passwords()
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
         environment.insert(u"TMPDIR"_s, m_temporary.path());
@@ -139,7 +139,7 @@ private slots:
     }
 
     /// The program may be killed before Ansible has read the plugin.
-    void run_that_nobody_reads_does_nothing()
+    void playbook_does_nothing_if_its_output_is_closed()
     {
         const QString folder = m_temporary.filePath(u"run"_s);
         const QString trace = m_temporary.filePath(u"trace"_s);
@@ -164,7 +164,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(folder));
     }
 
-    void stop_ends_after_the_start_that_is_under_way()
+    void stop_takes_effect_after_the_current_server_start()
     {
         const ClusterWork work{m_cluster.plan, secretsFromEnvironment(),
                                m_cluster.path(u"sample/wso2das-3.0.0-sample.zip"_s),
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(m_cluster.java.running(), 1);
     }
 
-    void server_in_a_cluster_of_its_own_has_not_joined()
+    void server_in_its_own_cluster_does_not_count_as_joined()
     {
         const QString home = m_cluster.plan.node(u"receiver2"_s)->home;
         m_cluster.java.setFault(u"alone"_s, home);
@@ -200,7 +200,7 @@ private slots:
         QTRY_COMPARE(m_cluster.java.running(), 1);
     }
 
-    void start_that_fails_tells_why()
+    void failed_start_reports_the_reason()
     {
         const NodePlan &analyzer = *m_cluster.plan.node(u"analyzer1"_s);
         m_cluster.java.setFault(u"port-taken"_s, analyzer.home);
@@ -215,7 +215,7 @@ private slots:
         m_cluster.java.setFault(u"port-taken"_s, {});
     }
 
-    void next_run_goes_on_from_there()
+    void next_run_resumes_after_the_failure()
     {
         const test::CliRun done = run();
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
@@ -238,7 +238,7 @@ private slots:
         verifyNothingIsLeft(done);
     }
 
-    void back_puts_every_byte_back()
+    void back_option_restores_every_byte()
     {
         const test::CliRun unasked = run({u"--back"_s});
         QCOMPARE(unasked.exitCode, int(ExitUsage));

@@ -100,7 +100,7 @@ private slots:
         QVERIFY2(m_machine.boot(), qPrintable(m_machine.path(u"/../console"_s)));
     }
 
-    void none_is_made_beside_one_of_the_host()
+    void no_unit_is_created_if_the_host_already_has_one()
     {
         const QString theirs = u"/etc/systemd/system/analytics.service"_s;
         const QString text =
@@ -127,7 +127,7 @@ private slots:
         QCOMPARE(property(u"LoadState"_s), u"not-found"_s);
     }
 
-    void unit_is_as_systemd_wants_it()
+    void unit_passes_systemd_verification()
     {
         service({u"--check"_s}, 1);
         QVERIFY(service({}, 0).contains("systemctl start das-receiver_1_"_L1));
@@ -140,7 +140,7 @@ private slots:
         QVERIFY(property(u"Description"_s).startsWith("receiver 1% ("_L1));
     }
 
-    void server_runs_as_the_account_of_its_home()
+    void server_runs_as_the_owner_of_its_home()
     {
         QCOMPARE(m_machine.run({u"systemctl"_s, u"start"_s, serviceName(m_node)}), QString());
         QVERIFY2(hasStarts(1), qPrintable(m_machine.run({u"journalctl"_s, u"--no-pager"_s})));
@@ -158,7 +158,7 @@ private slots:
         QVERIFY(arguments.contains("\n-DdisableIndexing=true"_L1));
     }
 
-    void server_that_asks_for_it_is_started_again()
+    void server_is_restarted_when_it_requests_a_restart()
     {
         m_machine.run({u"kill"_s, u"-USR1"_s, server()});
         QVERIFY(hasStarts(2));
@@ -166,7 +166,7 @@ private slots:
         QCOMPARE(property(u"NRestarts"_s), u"0"_s);
     }
 
-    void server_comes_back_after_a_reboot()
+    void server_starts_after_a_reboot()
     {
         m_machine.cut();
         QVERIFY(m_machine.boot());
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(m_machine.run({u"pgrep"_s, u"-f"_s, u"carbon.home"_s}), QString());
     }
 
-    void stop_by_the_launcher_is_no_failure()
+    void stop_by_the_launcher_is_not_a_failure()
     {
         m_machine.run({u"systemctl"_s, u"start"_s, serviceName(m_node)});
         QVERIFY(hasStarts(4));

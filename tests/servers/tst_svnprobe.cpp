@@ -92,7 +92,7 @@ private slots:
     }
     void cleanupTestCase() { m_servers.reset(); }
 
-    void a_user_who_may_write_passes_data()
+    void user_with_write_access_passes_data()
     {
         QTest::addColumn<QString>("url");
         QTest::addColumn<QString>("expected");
@@ -111,7 +111,7 @@ private slots:
         QTest::newRow("http, folders still to be made")
             << m_servers->http(u"repo/not/yet"_s) << most;
     }
-    void a_user_who_may_write_passes()
+    void user_with_write_access_passes()
     {
         QFETCH(const QString, url);
         QFETCH(const QString, expected);
@@ -124,7 +124,7 @@ private slots:
         QVERIFY(test::reportOf(reports, u"sign-in"_s).summary.contains(u"Signed in as writer"_s));
     }
 
-    void nobody_signs_in_where_none_must()
+    void open_repository_passes_without_credentials()
     {
         for (const QString &url : {m_servers->svn(u"open"_s), m_servers->open(u"open"_s)}) {
             const QList<ProbeReport> reports = test::reportsOf(taskFor(url, {}, {}));
@@ -133,7 +133,7 @@ private slots:
         }
     }
 
-    void the_clock_and_the_version_of_a_web_server_are_read()
+    void clock_and_version_of_a_web_server_are_read()
     {
         const QList<ProbeReport> reports = test::reportsOf(taskFor(m_servers->http(u"repo"_s)));
         QCOMPARE(test::reportOf(reports, u"clock"_s).status, ProbeStatus::Passed);
@@ -143,7 +143,7 @@ private slots:
                     .startsWith(u"1."_s));
     }
 
-    void each_thing_wrong_is_one_failure_data()
+    void each_problem_gives_exactly_one_failure_data()
     {
         QTest::addColumn<QString>("url");
         QTest::addColumn<QString>("user");
@@ -185,7 +185,7 @@ private slots:
             << m_servers->http({}).chopped(4) + u"elsewhere"_s << u"writer"_s << kPassword
             << u"repository"_s << u"No repository at "_s;
     }
-    void each_thing_wrong_is_one_failure()
+    void each_problem_gives_exactly_one_failure()
     {
         QFETCH(const QString, url);
         QFETCH(const QString, user);
@@ -202,7 +202,7 @@ private slots:
         QVERIFY(!text.contains("wr0ng"));
     }
 
-    void a_certificate_is_shown_and_not_trusted_data()
+    void untrusted_certificate_is_shown_and_gets_no_password_data()
     {
         QTest::addColumn<SvnServers::Certificate>("certificate");
         QTest::addColumn<QString>("words");
@@ -211,7 +211,7 @@ private slots:
         QTest::newRow("expired") << SvnServers::Expired << u"it has expired"_s;
         QTest::newRow("another host") << SvnServers::OtherHost << u"issued for another host name"_s;
     }
-    void a_certificate_is_shown_and_not_trusted()
+    void untrusted_certificate_is_shown_and_gets_no_password()
     {
         QFETCH(const SvnServers::Certificate, certificate);
         QFETCH(const QString, words);
@@ -228,7 +228,7 @@ private slots:
         QCOMPARE(m_servers->signInsOver(certificate), 0);
     }
 
-    void each_fault_is_named_within_the_budget_data()
+    void each_fault_is_reported_within_the_timeout_data()
     {
         QTest::addColumn<QString>("scheme");
         QTest::addColumn<Fault>("fault");
@@ -258,7 +258,7 @@ private slots:
         QTest::newRow("http, a web server without repositories")
             << u"http"_s << Fault::WrongProtocol << u"A web server, but without Subversion"_s;
     }
-    void each_fault_is_named_within_the_budget()
+    void each_fault_is_reported_within_the_timeout()
     {
         QFETCH(const QString, scheme);
         QFETCH(const Fault, fault);
@@ -277,7 +277,7 @@ private slots:
     }
 
     /// libsvn would have sent it.
-    void no_password_is_sent_readable_by_svn()
+    void svn_protocol_never_sends_a_plain_text_password()
     {
         test::Actor actor([](test::Actor &server, QTcpSocket &client) {
             server.say(client, "( success ( 2 2 ( ) ( edit-pipeline svndiff1 ) ) ) ");
@@ -296,7 +296,7 @@ private slots:
         QVERIFY2(heard.contains("edit-pipeline") && !heard.contains("PLAIN"), heard.constData());
     }
 
-    void a_server_that_changes_its_mind_gets_no_readable_password_data()
+    void server_that_switches_to_basic_authentication_gets_no_password_data()
     {
         QTest::addColumn<QByteArray>("first");
         QTest::addColumn<bool>("isSent");
@@ -305,7 +305,7 @@ private slots:
         QTest::newRow("Basic from the first")
             << "WWW-Authenticate: Basic realm=\"a\"\r\n"_ba << true;
     }
-    void a_server_that_changes_its_mind_gets_no_readable_password()
+    void server_that_switches_to_basic_authentication_gets_no_password()
     {
         QFETCH(const QByteArray, first);
         QByteArray asked = first;
@@ -321,7 +321,7 @@ private slots:
         QTEST(actor.heard().contains("Authorization: Basic"), "isSent");
     }
 
-    void a_server_that_stops_in_the_middle_is_left_in_time_data()
+    void server_that_stops_midway_times_out_data()
     {
         QTest::addColumn<QString>("scheme");
         QTest::addColumn<int>("bytes");
@@ -335,7 +335,7 @@ private slots:
             }
         }
     }
-    void a_server_that_stops_in_the_middle_is_left_in_time()
+    void server_that_stops_midway_times_out()
     {
         QFETCH(const QString, scheme);
         QFETCH(const int, bytes);
@@ -356,7 +356,7 @@ private slots:
                  qPrintable(test::textOf(reports)));
     }
 
-    void a_run_that_is_cancelled_ends_soon()
+    void cancelled_run_ends_promptly()
     {
         const test::CutProxy proxy(m_servers->portOf(u"http"_s), 1500, false);
         const ProbeTask task = taskFor(u"http://svn.test:%1/svn/repo/das"_s.arg(proxy.port()));
@@ -395,7 +395,7 @@ private slots:
         QVERIFY(!test::textOf(reports).contains(kPassword));
     }
 
-    void runs_side_by_side_do_not_disturb_each_other()
+    void concurrent_runs_do_not_interfere()
     {
         constexpr int kRuns = 8;
         std::vector<std::thread> threads;
@@ -414,7 +414,7 @@ private slots:
         QCOMPARE(passed, kRuns);
     }
 
-    void nothing_is_left_behind()
+    void probe_leaves_no_transactions_locks_or_files()
     {
         for (const QString &repository : {u"repo"_s, u"open"_s, u"readable"_s}) {
             QTRY_COMPARE(m_servers->admin(u"lstxns"_s, repository), QByteArray());

@@ -141,7 +141,7 @@ private slots:
 
     void cluster_is_planned() { m_typist->planCluster(m_notes); }
 
-    void nodes_are_trusted_and_looked_at()
+    void host_keys_are_trusted_and_nodes_are_checked()
     {
         press(Qt::Key_K, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 unknown host keys"_s, kRollingOut);
@@ -150,7 +150,7 @@ private slots:
         QCOMPARE(homes(), m_before);
     }
 
-    void cluster_is_rolled_out()
+    void cluster_is_deployed()
     {
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s, kRollingOut);
@@ -158,7 +158,7 @@ private slots:
         QVERIFY2(m_typist->typed() <= kMaxTyped, qPrintable(QString::number(m_typist->typed())));
     }
 
-    void its_logs_say_that_it_is_one()
+    void logs_confirm_that_all_nodes_joined()
     {
         m_typist->goOnTo(u"verify"_s); // nothing is left for the page between
         const auto verdict = [&] { return driver().find<QLabel>(u"verifyHeadline"_s)->text(); };
@@ -169,7 +169,7 @@ private slots:
         QVERIFY(status.state == StepState::Complete);
     }
 
-    void everything_is_put_back()
+    void restore_returns_every_node_to_its_previous_state()
     {
         press(Qt::Key_Left, Qt::AltModifier);
         QCOMPARE(driver().step(), u"write"_s);

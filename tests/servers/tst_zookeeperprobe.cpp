@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(modes, (QStringList{u"follower"_s, u"follower"_s, u"leader"_s}));
     }
 
-    void libzookeeper_keeps_its_log_to_itself()
+    void libzookeeper_writes_nothing_to_standard_error()
     {
         QTemporaryFile file;
         QVERIFY(file.open());
@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(reports.first().status, ProbeStatus::Passed);
     }
 
-    void a_member_that_hangs_is_the_only_failure()
+    void hanging_member_is_the_only_failure()
     {
         m_members.front().freeze();
         const QList<ProbeTask> tasks = tasksFor(m_quorum, m_port);
@@ -123,7 +123,7 @@ private slots:
         QVERIFY(waitUntil(m_quorum.first(), ProbeStatus::Passed));
     }
 
-    void a_session_ends_in_time_where_its_server_hangs()
+    void session_times_out_when_its_server_hangs()
     {
         ProbeRun run({}, 1s, [](const ProbeReport &) {});
         QElapsedTimer clock;
@@ -141,7 +141,7 @@ private slots:
         QVERIFY(waitUntil(m_quorum.first(), ProbeStatus::Passed));
     }
 
-    void a_member_that_is_down_is_the_only_failure()
+    void stopped_member_is_the_only_failure()
     {
         m_members.front().kill();
         const QList<ProbeReport> down = test::reportsOf(tasksFor(m_quorum, m_port).first());
@@ -151,7 +151,7 @@ private slots:
         QVERIFY(waitUntil(m_quorum.at(2), ProbeStatus::Passed));
     }
 
-    void a_member_without_the_others_says_so()
+    void last_remaining_member_reports_no_quorum()
     {
         m_members.front().kill();
         m_members.back().kill();
@@ -162,7 +162,7 @@ private slots:
                  qPrintable(alone.first().summary));
     }
 
-    void a_server_that_stands_alone_is_no_member()
+    void standalone_server_fails_as_a_quorum_member()
     {
         const int port = test::freePort();
         ZooKeeperServer server;
@@ -177,11 +177,11 @@ private slots:
         QVERIFY(test::reportOf(asMember, u"role"_s).summary.contains(u"runs standalone"_s));
     }
 
-    void faults_are_named_within_the_budget_data()
+    void faults_are_reported_within_the_timeout_data()
     {
         test::addFaultRows({u"ZooKeeper"_s, u"is not a ZooKeeper server: it "_s, u"0.6 s"_s});
     }
-    void faults_are_named_within_the_budget()
+    void faults_are_reported_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const QString, words);
@@ -196,7 +196,7 @@ private slots:
         QVERIFY(!reports.first().hint.isEmpty());
     }
 
-    void a_test_that_is_cancelled_ends_soon()
+    void cancelled_test_ends_promptly()
     {
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;
