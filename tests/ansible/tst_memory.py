@@ -56,11 +56,11 @@ class Memory(unittest.TestCase):
             self.assertFalse({'ids', 'nodes', 'own', 'left'} & set(memory.recall(self.home, own)), own)
             self.assertEqual(self.writes(own), [], own)
 
-    def test_copied_home_remembers_nothing_and_a_changed_cluster_all(self):
+    def test_history_is_ignored_in_a_copied_home_but_kept_after_a_change(self):
         self.roll_out('1')
         self.check_own()
 
-    def test_one_at_a_time(self):
+    def test_another_running_deployment_is_detected(self):
         other = dict(BY, folder='/tmp/das-setup-2', replaces=[])
         memory.begin(self.home, OWN, '1', True, NODES, dict(BY, replaces=[]))
         for by, at_work in ((other, BY), (dict(other, replaces=[BY['folder']]), None), (dict(BY, replaces=[]), None)):
@@ -68,7 +68,7 @@ class Memory(unittest.TestCase):
         memory.remember(self.home, dict(memory.recall(self.home, OWN), open=False))
         self.assertIsNone(memory.other_at_work(memory.recall(self.home, OWN), other))
 
-    def test_each_way_back_leads_one_roll_out_further(self):
+    def test_each_restore_undoes_one_more_deployment(self):
         self.roll_out('1', runs=False)
         self.roll_out('2')
         for name, ran in (('2', True), ('1', False)):
@@ -82,7 +82,7 @@ class Memory(unittest.TestCase):
 
 
 class Logs(unittest.TestCase):
-    def test_a_run_is_read_from_its_end_through_older_files(self):
+    def test_run_is_read_backwards_through_rotated_logs(self):
         lines = [BEGIN] + [b'line %d' % number for number in range(40000)]
         with tempfile.TemporaryDirectory() as folder:
             for name, part in (('log.2026-01-01', [b'an earlier run'] + lines[:20000]), ('log', lines[20000:])):
