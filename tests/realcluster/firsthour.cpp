@@ -37,7 +37,7 @@ private slots:
         driver().shot(u"firsthour-"_s + QLatin1StringView(QTest::currentTestFunction()));
     }
 
-    void four_values_make_the_plan()
+    void plan_needs_only_four_typed_values()
     {
         QSettings().clear(); // no way to deploy was ever chosen
         m_typist.enter(qEnvironmentVariable("DAS_PACK"));
@@ -67,7 +67,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s, test::kComputing);
     }
 
-    void the_pair_runs()
+    void both_nodes_are_deployed_and_join_the_cluster()
     {
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
         driver().next();
@@ -76,7 +76,7 @@ private slots:
         QVERIFY(driver().find(u"openConsoleButton"_s)->isVisible());
     }
 
-    void their_logs_are_fetched()
+    void fetched_logs_confirm_that_both_nodes_joined()
     {
         m_typist.goOnTo(u"verify"_s);
         const auto *detail = driver().find<ElidedLabel>(u"verifyDetail"_s);
