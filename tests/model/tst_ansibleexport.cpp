@@ -88,7 +88,7 @@ private slots:
         m_plan = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
     }
 
-    void every_file_is_named_and_none_else_is_there()
+    void result_lists_exactly_the_written_files()
     {
         const Result<WrittenExport> written = write();
         QVERIFY_OK(written);
@@ -103,7 +103,7 @@ private slots:
         QVERIFY(named.contains(out() + u"/library/das_setup.py"_s));
     }
 
-    void inventory_has_the_roles_and_the_order_of_start()
+    void inventory_has_role_groups_in_start_order()
     {
         m_plan.deploymentSync.autoCommitNode = u"receiver2"_s;
         m_plan.nodes[2].roles = Role::Analyzer | Role::Indexer;
@@ -118,7 +118,7 @@ private slots:
                  m_plan.node(u"indexer1"_s)->ip);
     }
 
-    void any_id_becomes_a_host_data()
+    void any_node_id_becomes_a_valid_host_name_data()
     {
         QTest::addColumn<QStringList>("ids");
         QTest::addColumn<QStringList>("hosts");
@@ -135,7 +135,7 @@ private slots:
             << QStringList{u"n_1"_s, u"n 1"_s, u"N:1"_s, u"n_1_2"_s}
             << QStringList{u"n_1"_s, u"n_1_2"_s, u"N_1_3"_s, u"n_1_2_2"_s};
     }
-    void any_id_becomes_a_host()
+    void any_node_id_becomes_a_valid_host_name()
     {
         QFETCH(QStringList, ids);
         QFETCH(QStringList, hosts);
@@ -145,14 +145,14 @@ private slots:
         QCOMPARE(ansibleHosts(plan), hosts);
     }
 
-    void values_reach_ansible_as_they_are_data()
+    void values_with_braces_are_tagged_unsafe_data()
     {
         QTest::addColumn<QString>("home");
         for (const char *home : {"/opt/das", "yes", "0123", "/opt/{{ x }}/{% y", "/a: b #c",
                                  "/quotes '\" and \\", "/größe\n\ttab"})
             QTest::newRow(home) << QString::fromUtf8(home);
     }
-    void values_reach_ansible_as_they_are()
+    void values_with_braces_are_tagged_unsafe()
     {
         QFETCH(QString, home);
         m_plan.nodes.first().home = home;
@@ -164,7 +164,7 @@ private slots:
     }
 
     /// Each node has its share of the values in its home.
-    void ansible_itself_takes_values_as_they_are()
+    void ansible_reads_hostile_values_literally()
     {
         DAS_NEEDS_PROGRAM("ansible");
         QHash<QString, QString> homes;
@@ -198,7 +198,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(out() + u"/PWNED"_s));
     }
 
-    void changed_lines_are_called_by_their_names_alone()
+    void changed_lines_are_reported_by_setting_name_without_value()
     {
         DAS_NEEDS_PROGRAM("ansible");
         QVERIFY_OK(write());
@@ -238,7 +238,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
                  QFile::Permissions());
     }
 
-    void each_account_has_its_place()
+    void each_database_user_has_a_password_variable()
     {
         DatabaseConnection reports = m_plan.connection();
         reports.name = u"reports"_s;
@@ -257,7 +257,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
                  qPrintable(text));
     }
 
-    void what_the_user_filled_in_is_kept()
+    void edited_vault_and_settings_files_are_kept()
     {
         QVERIFY_OK(write());
         const QByteArray own = "vault_mysql_password: x\n";
@@ -271,7 +271,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QCOMPARE(readFile(out() + u"/inventory.yml~"_s).value(), own);
     }
 
-    void stop_or_failure_leaves_what_was_there()
+    void cancel_or_failure_leaves_the_output_folder_unchanged()
     {
         QVERIFY_ERROR(write([](int done) { return done < 3; }), u"stopped; nothing was changed"_s);
         QVERIFY(!QFileInfo::exists(out()));
@@ -282,7 +282,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QVERIFY(QDir(out()).isEmpty(QDir::Dirs | QDir::NoDotAndDotDot | QDir::Hidden));
     }
 
-    void scripts_of_bundles_refuse_places_for_passwords_and_are_sound()
+    void bundle_scripts_refuse_password_placeholders_and_pass_shellcheck()
     {
         test::samplePlanWithHomes(m_folder.path());
         QVERIFY_OK(write());
@@ -306,7 +306,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
     }
 
     /// It was told to stop, so it would stay down.
-    void server_that_stops_too_slowly_is_started_again()
+    void server_that_stops_too_slowly_is_restarted()
     {
         test::samplePlanWithHomes(m_folder.path());
         QVERIFY_OK(write());
@@ -342,7 +342,7 @@ print(names('a.xml', b'', b'<parameter name="secretKey">x</parameter>\n<SvnPassw
         QVERIFY2(job.exitCode() == 1, said.constData());
     }
 
-    void many_nodes_cost_what_they_write()
+    void large_cluster_is_exported_with_grouped_port_rows()
     {
         const NodePlan node = m_plan.nodes.first();
         m_plan.nodes.clear();

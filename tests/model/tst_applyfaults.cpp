@@ -74,7 +74,7 @@ private slots:
             DAS_SKIP_FORBIDDEN("no right to mount a file");
     }
 
-    void a_disk_with_any_free_space()
+    void apply_completes_or_rolls_back_with_any_amount_of_free_space()
     {
         const Image disk(m_folder.filePath(u"full"_s));
         use(disk.folder());
@@ -102,7 +102,7 @@ private slots:
         QVERIFY2(applied > 5 && applied < 45, qPrintable(QString::number(applied)));
     }
 
-    void a_kill_before_any_command()
+    void scripts_recover_from_a_kill_before_any_command()
     {
         use(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath());
         const auto kill = u"kill -9 0"_s; // the whole group
@@ -128,7 +128,7 @@ private slots:
         QVERIFY2(point > 15, qPrintable(u"only %1 commands were counted"_s.arg(point)));
     }
 
-    void a_power_cut_before_any_command()
+    void scripts_recover_from_a_power_cut_before_any_command()
     {
         const Image disk(m_folder.filePath(u"cut"_s));
         use(disk.folder());
@@ -142,7 +142,7 @@ private slots:
         }
     }
 
-    void a_power_cut_up_to_forty_seconds_later()
+    void applied_files_survive_a_power_cut_up_to_forty_seconds_later()
     {
         const Image disk(m_folder.filePath(u"later"_s));
         use(disk.folder());
@@ -157,7 +157,7 @@ private slots:
         }
     }
 
-    void two_at_once()
+    void concurrent_runs_complete_or_are_refused()
     {
         use(QFileInfo(u"/dev/shm"_s).isWritable() ? u"/dev/shm"_s : QDir::tempPath());
         const QString both = u"dash \"$1\" \"$2\" >\"$3/1\" 2>&1 & dash \"$1\" \"$2\" >\"$3/2\" "

@@ -44,7 +44,7 @@ private slots:
         m_stock = tree();
     }
 
-    void a_changed_bundle_goes_over_the_last_one_and_each_can_be_gone_back_to()
+    void second_bundle_applies_over_the_first_and_each_can_be_rolled_back()
     {
         QCOMPARE(apply().exitCode, 0);
         const Tree first = tree();
@@ -64,7 +64,7 @@ private slots:
         QVERIFY(rollback().output.contains(u"no backup to restore"_s));
     }
 
-    void a_changed_bundle_does_not_go_over_what_somebody_edited()
+    void second_bundle_refuses_to_overwrite_edited_files()
     {
         QCOMPARE(apply().exitCode, 0);
         for (const QString &path : {m->config, m->launcher}) {
@@ -80,7 +80,7 @@ private slots:
         }
     }
 
-    void a_damaged_copy_is_not_put_back()
+    void damaged_backup_copy_is_not_restored()
     {
         QCOMPARE(apply().exitCode, 0);
         const Tree before = tree();
@@ -95,7 +95,7 @@ private slots:
         QVERIFY(rollback().output.contains(u"its list is empty"_s));
     }
 
-    void one_run_at_a_time()
+    void lock_refuses_a_second_run_unless_its_owner_has_exited()
     {
         const QString lock = m->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
@@ -121,7 +121,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(lock));
     }
 
-    void a_reader_that_leaves_changes_nothing()
+    void closed_output_pipe_does_not_interrupt_apply()
     {
         QFETCH_GLOBAL(QStringList, shell);
         QProcess pipe;
@@ -135,7 +135,7 @@ private slots:
         QCOMPARE(test::differenceOf(tree(), m_stock), QString());
     }
 
-    void the_owner_puts_back_what_root_applied()
+    void owner_can_roll_back_what_root_applied()
     {
         QCOMPARE(apply().exitCode, 0);
         const ScriptRun back = run(u"rollback.sh"_s, {}, asUser(ScriptHome::kOwner));
@@ -151,7 +151,7 @@ private slots:
                  qPrintable(refused.output));
     }
 
-    void somebody_else_is_refused()
+    void user_other_than_the_owner_is_refused()
     {
         QCOMPARE(::chmod(qPrintable(m->home), 0777), 0);
         for (const QString &script : {u"apply.sh"_s, u"rollback.sh"_s}) {
@@ -163,7 +163,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(m->home + u"/das-setup-backup"_s));
     }
 
-    void a_file_with_a_password_that_came_by_unzip_is_closed()
+    void unzipped_file_with_a_password_is_made_private()
     {
         m->changes.files.first().mode = 0600;
         m->unpack();
@@ -172,7 +172,7 @@ private slots:
         QCOMPARE(tree()[m->config].mode & 0777U, 0600U);
     }
 
-    void a_backup_of_the_first_version_is_put_back()
+    void backup_in_the_first_format_is_restored()
     {
         QCOMPARE(apply().exitCode, 0);
         const QString made = newestWrite();

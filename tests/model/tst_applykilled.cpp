@@ -131,7 +131,7 @@ private slots:
         m_oldHomes.clear();
     }
 
-    void a_kill_at_any_call_leaves_what_restore_makes_old()
+    void restore_recovers_from_a_kill_at_any_call_of_apply()
     {
         int point = 1;
         for (; isKilled(PointFault::Kill, point,
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(isNew());
     }
 
-    void a_kill_at_any_call_leaves_what_a_second_apply_makes_new()
+    void second_apply_completes_after_a_kill_at_any_call()
     {
         int point = 1;
         for (; isKilled(PointFault::Kill, point,
@@ -168,7 +168,7 @@ private slots:
         QVERIFY(point > 300);
     }
 
-    void a_kill_at_any_call_of_restore_leaves_what_restore_ends()
+    void second_restore_completes_after_a_kill_at_any_call()
     {
         QVERIFY_OK(applyToHomes(changes(), {}));
         const auto restore = [this] {
@@ -183,7 +183,7 @@ private slots:
         QVERIFY(isOld());
     }
 
-    void bytes_are_on_the_disk_before_their_name_and_all_is_in_the_end()
+    void files_are_synced_before_they_are_renamed()
     {
         test::setFaultPoint(PointFault::None, 0);
         QVERIFY_OK(applyToHomes(changes(), {}));
@@ -192,13 +192,13 @@ private slots:
         QCOMPARE(test::renamesAtRisk(), 0);
     }
 
-    void a_failure_at_any_call_puts_all_back_data()
+    void failure_at_any_call_restores_all_files_data()
     {
         QTest::addColumn<int>("fault");
         QTest::newRow("no space left") << int(PointFault::NoSpace);
         QTest::newRow("input/output error") << int(PointFault::Fail);
     }
-    void a_failure_at_any_call_puts_all_back()
+    void failure_at_any_call_restores_all_files()
     {
         QFETCH(const int, fault);
         int failures = 0;

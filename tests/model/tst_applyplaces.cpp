@@ -49,13 +49,13 @@ private slots:
 
     void cleanup() { ::umount(path(u"mounted"_s).toLocal8Bit().constData()); }
 
-    void a_full_disk_leaves_every_home_as_it_was_data()
+    void full_disk_leaves_every_home_unchanged_data()
     {
         QTest::addColumn<qsizetype>("room");
         for (const qsizetype room : {0, 4, 40, 60, 100, 140})
             QTest::addRow("%d KiB left", int(room)) << room;
     }
-    void a_full_disk_leaves_every_home_as_it_was()
+    void full_disk_leaves_every_home_unchanged()
     {
         QFETCH(const qsizetype, room);
         mountMemory("size=512k");
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(test::differenceOf(snapshot(), before), QString());
     }
 
-    void a_folder_of_the_home_on_another_file_system_is_written_and_restored()
+    void home_subfolder_on_another_file_system_is_written_and_restored()
     {
         makeHomes(u"other"_s);
         QVERIFY(QDir().rmdir(path(u"mounted"_s)));

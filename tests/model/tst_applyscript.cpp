@@ -85,8 +85,8 @@ class TestApplyScript : public QObject {
 private slots:
     void init() { m = std::make_unique<ScriptHome>(); }
 
-    void files_are_put_in_place_data() { shells(); }
-    void files_are_put_in_place()
+    void files_are_installed_with_their_modes_and_owner_data() { shells(); }
+    void files_are_installed_with_their_modes_and_owner()
     {
         const ScriptRun applied = apply();
         QVERIFY2(applied.exitCode == 0, qPrintable(applied.output));
@@ -112,8 +112,8 @@ private slots:
         QCOMPARE(snapshot(m->home), before);
     }
 
-    void an_edit_between_two_writes_is_not_taken_for_the_stock_file_data() { shells(); }
-    void an_edit_between_two_writes_is_not_taken_for_the_stock_file()
+    void edit_between_two_deployments_is_not_mistaken_for_the_original_data() { shells(); }
+    void edit_between_two_deployments_is_not_mistaken_for_the_original()
     {
         const auto applied = [this](const QByteArray &before, const QByteArray &after) {
             m->changes.files.first().before = before;
@@ -128,8 +128,8 @@ private slots:
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("edited, changed\n"));
     }
 
-    void check_tells_what_is_to_do_and_touches_nothing_data() { shells(); }
-    void check_tells_what_is_to_do_and_touches_nothing()
+    void check_reports_pending_work_and_changes_nothing_data() { shells(); }
+    void check_reports_pending_work_and_changes_nothing()
     {
         const auto check = [this](const QString &script, int expected) {
             const QStringList before = snapshot(m->home);
@@ -172,8 +172,8 @@ private slots:
         QCOMPARE(bytesOf(m->home + u'/' + m->config), QByteArray("changed\n"));
     }
 
-    void a_new_file_makes_the_folder_that_the_home_lacks_data() { shells(); }
-    void a_new_file_makes_the_folder_that_the_home_lacks()
+    void missing_folder_is_created_for_a_new_file_and_removed_on_rollback_data() { shells(); }
+    void missing_folder_is_created_for_a_new_file_and_removed_on_rollback()
     {
         QFETCH(QStringList, shell);
         m->changes.files.append({u"lib/driver.jar"_s, {}, "jar", 0644, true, true, {}});
@@ -186,8 +186,8 @@ private slots:
         QVERIFY(!QFileInfo::exists(m->home + u"/lib"_s));
     }
 
-    void a_file_with_a_password_is_closed_to_others_data() { shells(); }
-    void a_file_with_a_password_is_closed_to_others()
+    void file_with_a_password_is_made_private_data() { shells(); }
+    void file_with_a_password_is_made_private()
     {
         m->changes.files.first().mode = 0600;
         m->unpack();
@@ -239,8 +239,8 @@ private slots:
         QCOMPARE(snapshot(m->home), before);
     }
 
-    void home_that_does_not_say_its_version_is_known_by_its_files_data() { shells(); }
-    void home_that_does_not_say_its_version_is_known_by_its_files()
+    void home_without_a_version_is_recognised_by_its_files_data() { shells(); }
+    void home_without_a_version_is_recognised_by_its_files()
     {
         ScriptHome::put(m->home + u"/bin/version.txt"_s, "${product.name} v${product.version}\n");
         const ScriptRun applied = apply();
@@ -276,12 +276,12 @@ private slots:
         QCOMPARE(snapshot(m->home).filter(u"carbon.xml 644 edited"_s).size(), 1);
     }
 
-    void failure_half_way_puts_everything_back_data()
+    void failure_half_way_restores_all_files_data()
     {
         QTest::addColumn<QStringList>("shell"); // busybox sh would run its own mv
         QTest::newRow("dash") << QStringList{u"/bin/dash"_s};
     }
-    void failure_half_way_puts_everything_back()
+    void failure_half_way_restores_all_files()
     {
         // An mv that fails for the jar, the last file.
         const QString tools = m->folder.filePath(u"tools"_s);
@@ -297,8 +297,8 @@ private slots:
         QCOMPARE(snapshot(m->home), before);
     }
 
-    void symbolic_link_is_made_and_removed_data() { shells(); }
-    void symbolic_link_is_made_and_removed()
+    void symbolic_link_is_created_and_removed_data() { shells(); }
+    void symbolic_link_is_created_and_removed()
     {
         const QString link = m->folder.filePath(u"das's link"_s);
         m->plan.spark.symbolicLink = link;
@@ -336,8 +336,8 @@ private slots:
         QVERIFY(QFileInfo(link).isSymLink());
     }
 
-    void link_of_somebody_else_is_no_place_for_ours_data() { shells(); }
-    void link_of_somebody_else_is_no_place_for_ours()
+    void rollback_does_not_write_into_a_foreign_symbolic_link_data() { shells(); }
+    void rollback_does_not_write_into_a_foreign_symbolic_link()
     {
         QCOMPARE(::chown(qPrintable(m->folder.path()), ScriptHome::kOwner, 0), 0);
         const QString link = m->folder.filePath(u"link"_s);
@@ -354,7 +354,7 @@ private slots:
         QVERIFY(bytesOf(m->home + u'/' + m->config) != "stock\n");
     }
 
-    void link_that_the_user_may_not_make_is_asked_of_root()
+    void link_without_permission_is_refused_with_the_command_for_root()
     {
         const QString link = m->folder.filePath(u"link"_s); // in a folder of root
         m->plan.spark.symbolicLink = link;

@@ -81,7 +81,7 @@ private slots:
         }
     }
 
-    void a_zip_per_node_and_the_cluster_folder_are_written()
+    void writes_a_zip_per_node_and_the_cluster_folder()
     {
         const QTemporaryDir folder;
         const QString out = folder.filePath(u"new/out"_s);
@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(*readFile(written->paths.first()), *first);
     }
 
-    void file_that_was_edited_since_is_kept()
+    void edited_output_file_is_kept_with_a_tilde_suffix()
     {
         const QTemporaryDir folder;
         QVERIFY_OK(writeBundles(m_work, folder.path()));
@@ -118,7 +118,7 @@ private slots:
     }
 
     /// Handed out, it would bring up a node that the others do not know.
-    void bundle_of_a_node_that_is_gone_is_set_aside()
+    void bundle_of_a_removed_node_is_set_aside()
     {
         const QTemporaryDir folder;
         QVERIFY_OK(writeBundles(m_work, folder.path()));
@@ -162,7 +162,7 @@ private slots:
         QCOMPARE(entriesOf(folder.path()), before);
     }
 
-    void failure_while_placing_puts_older_bundles_back()
+    void failure_while_moving_files_restores_older_bundles()
     {
         const QTemporaryDir folder;
         const QString older = folder.filePath(m_plan.nodes.first().id + u".zip"_s);
@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(entriesOf(folder.path()), before);
     }
 
-    void what_a_killed_run_left_goes_with_the_next()
+    void next_run_removes_the_staging_folder_of_a_killed_run()
     {
         const QTemporaryDir target;
         const StagedFolder other(target.path(), m_work); // one that still runs
@@ -198,7 +198,7 @@ private slots:
         QVERIFY_OK(other.check());
     }
 
-    void two_nodes_of_one_name_are_refused()
+    void duplicate_node_names_are_refused()
     {
         const QTemporaryDir folder;
         ClusterWork work = m_work;
@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(entriesOf(folder.path()), QStringList());
     }
 
-    void stop_leaves_not_even_the_folder()
+    void cancel_leaves_no_output_folder()
     {
         const QTemporaryDir folder;
         const auto stopAtThird = [](int done) { return done < 2; };
@@ -216,7 +216,7 @@ private slots:
         QCOMPARE(entriesOf(folder.path()), QStringList());
     }
 
-    void file_as_target_is_named()
+    void file_as_output_folder_is_refused()
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"file"_s);
@@ -225,7 +225,7 @@ private slots:
         QCOMPARE(*readFile(file), QByteArray("x"));
     }
 
-    void node_id_cannot_leave_the_folder()
+    void node_id_cannot_escape_the_output_folder()
     {
         const QTemporaryDir folder;
         ClusterWork work = m_work;
@@ -234,7 +234,7 @@ private slots:
         QCOMPARE(entriesOf(folder.path()), QStringList());
     }
 
-    void bundle_holds_what_the_contract_lists()
+    void bundle_contains_changed_files_readme_and_manifest()
     {
         const NodePlan &node = m_plan.nodes.first();
         const NodeChanges &changes = m_changes.first();
@@ -255,7 +255,7 @@ private slots:
         QCOMPARE(listed[0][u"after"_s].toString().size(), 64);
     }
 
-    void readme_leaves_very_many_names_to_their_file()
+    void readme_omits_more_than_fifty_host_names()
     {
         const auto readmeWith = [&](int names) {
             return nodeReadme(profile(), m_plan, m_plan.nodes.first(), m_changes.first(),
@@ -266,7 +266,7 @@ private slots:
         QVERIFY(!readmeWith(51).contains("10.9.9.9"_L1));
     }
 
-    void readme_of_a_mix_tells_which_flag_start_mode_undoes_data()
+    void readme_of_a_mixed_node_explains_node_params_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Pattern>("pattern");
@@ -277,7 +277,7 @@ private slots:
         QTest::newRow("all roles") << u"wso2das-3.1.0"_s << Pattern::MinimumHa << false;
     }
 
-    void readme_of_a_mix_tells_which_flag_start_mode_undoes()
+    void readme_of_a_mixed_node_explains_node_params()
     {
         QFETCH(QString, product);
         QFETCH(Pattern, pattern);
@@ -289,7 +289,7 @@ private slots:
         QCOMPARE(readme.contains(u"change `NODE_PARAMS` in `bin/wso2server.sh`"_s), tells);
     }
 
-    void runbook_counts_every_pool_data()
+    void runbook_counts_every_connection_pool_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<EventStoreKind>("store");
@@ -300,7 +300,7 @@ private slots:
             << u"wso2das-3.0.0"_s << EventStoreKind::Database << 7;
     }
 
-    void runbook_counts_every_pool()
+    void runbook_counts_every_connection_pool()
     {
         QFETCH(QString, product);
         QFETCH(EventStoreKind, store);
@@ -340,7 +340,7 @@ private slots:
         QVERIFY(readme.contains("- Copy Oracle JDBC to `"));
     }
 
-    void a_db2_server_is_not_called_mysql()
+    void db2_server_is_not_called_mysql()
     {
         ClusterPlan plan = m_plan;
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
@@ -356,7 +356,7 @@ private slots:
                      line.constData());
     }
 
-    void passwords_stand_only_in_the_product_files()
+    void passwords_appear_only_in_the_product_files()
     {
         QList<BundleFile> files = clusterFolder(profile(), m_plan, m_changes);
         for (const NodeChanges &changes : m_changes) {
@@ -373,7 +373,7 @@ private slots:
         }
     }
 
-    void runbook_has_the_logs_verified()
+    void runbook_verifies_the_log_of_every_node()
     {
         const QByteArray runbook =
             fileOf(clusterFolder(profile(), m_plan, m_changes), u"RUNBOOK.md"_s);
@@ -424,7 +424,7 @@ private slots:
         }
     }
 
-    void database_names_cannot_leave_their_quotes()
+    void database_names_cannot_escape_their_quotes()
     {
         ClusterPlan plan = m_plan;
         plan.databases.users.name = u"a`; DROP DATABASE x; -- "_s;

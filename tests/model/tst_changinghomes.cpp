@@ -29,7 +29,7 @@ class TestChangingHomes : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_presenter_stays_in_ha_mode()
+    void presenter_node_stays_in_ha_mode()
     {
         Homes homes(samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s));
         const QString file = u"repository/conf/event-processor.xml"_s;
@@ -42,7 +42,7 @@ private slots:
         QCOMPARE(std::ranges::count(changes->files, file, &FileChange::path), 0);
     }
 
-    void an_offset_in_the_launcher_is_read_and_changed_there()
+    void port_offset_in_the_launcher_is_read_and_changed_there()
     {
         Homes homes = pair();
         const QString launcher = homes.opened.profile->launcher;
@@ -54,7 +54,7 @@ private slots:
         QVERIFY(files.first().after.contains("-DportOffset=5 "));
     }
 
-    void an_offset_that_only_the_shell_knows_stays()
+    void port_offset_from_a_shell_variable_is_kept()
     {
         Homes homes = pair();
         homes.editAll(homes.opened.profile->launcher, u"-Xms"_s, u"-DportOffset=$OFFSET -Xms"_s);
@@ -62,7 +62,7 @@ private slots:
         QCOMPARE(homes.changes(0).value().files.size(), 0);
     }
 
-    void a_heap_that_may_be_too_small_is_refused()
+    void heap_size_is_refused_if_the_minimum_heap_is_not_a_number()
     {
         Homes homes = pair();
         homes.editAll(homes.opened.profile->launcher, u"-Xms\\w+"_s, u"-Xms$HEAP"_s);
@@ -70,7 +70,7 @@ private slots:
         QVERIFY_ERROR(homes.changes(0), u"-Xms is not a number"_s);
     }
 
-    void a_datasource_that_stays_on_the_old_server_is_named()
+    void datasource_left_on_the_old_server_is_reported()
     {
         Homes homes = pair();
         homes.editAll(
@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(notes().size(), 1);
     }
 
-    void an_encrypted_vault_gets_no_plain_password_and_that_is_said()
+    void encrypted_vault_gets_a_note_instead_of_a_plain_password()
     {
         Homes homes = pair();
         homes.edited[0]->files.insert(u"repository/conf/security/cipher-text.properties"_s,
@@ -98,7 +98,7 @@ private slots:
         QCOMPARE(changes->notes.filter(u"metrics-datasources.xml: password"_s).size(), 1);
     }
 
-    void a_user_store_that_stays_on_the_old_server_is_named()
+    void user_store_left_on_the_old_server_is_reported()
     {
         Homes homes = pair();
         homes.editAll(kUsers, u"</Realm>"_s,
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(homes.changes(0).value().notes.filter(kUsers).size(), 1);
     }
 
-    void an_old_address_that_stays_is_named()
+    void leftover_old_address_is_reported()
     {
         Homes homes = pair();
         const QString launcher = homes.opened.profile->launcher;
@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(homes.changes(0).value().notes.filter(launcher).filter(old).size(), 1);
     }
 
-    void a_password_in_a_url_is_not_lost()
+    void password_in_a_url_is_not_lost()
     {
         Homes homes = pair();
         homes.editAll(kMetrics, u"</url>"_s, u"&amp;password=only</url>"_s);
@@ -127,7 +127,7 @@ private slots:
         QVERIFY_ERROR(homes.changes(0, {}), u"databases.metrics.password is missing"_s);
     }
 
-    void a_password_from_a_system_property_stays_there()
+    void password_from_a_system_property_is_kept()
     {
         Homes homes = pair();
         homes.editAll(kMetrics, u"db-secret"_s, u"${db.password}"_s);
@@ -137,7 +137,7 @@ private slots:
         QCOMPARE(changes->notes.filter(u"${db.password}"_s).size(), 1);
     }
 
-    void one_datasource_is_not_given_two_databases()
+    void shared_datasource_cannot_get_two_databases()
     {
         Homes homes = pair();
         homes.editAll(kUsers, u"jdbc/WSO2_DAS_UM"_s, u"jdbc/WSO2_DAS_REG"_s);

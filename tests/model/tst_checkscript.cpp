@@ -63,8 +63,8 @@ private slots:
         m->plan.nodes = {m->node, other};
     }
 
-    void machine_that_is_ready_data() { shells(); }
-    void machine_that_is_ready()
+    void ready_host_passes_data() { shells(); }
+    void ready_host_passes()
     {
         const ScriptRun run = check();
         QVERIFY2(run.exitCode == 0, qPrintable(run.output));
@@ -77,8 +77,8 @@ private slots:
             u"ok       127.0.0.1:%1 can be reached (other: "_s.arg(m->plan.nodes[1].port)));
     }
 
-    void server_of_a_url_is_tried_data() { shells(); }
-    void server_of_a_url_is_tried()
+    void database_server_from_a_url_is_checked_data() { shells(); }
+    void database_server_from_a_url_is_checked()
     {
         const int port = freePort();
         m->plan.databases.metrics.url = u"jdbc:postgresql://127.0.0.1:%1/metrics"_s.arg(port);
@@ -87,8 +87,8 @@ private slots:
                  qPrintable(run.output));
     }
 
-    void what_is_missing_is_named_data() { shells(); }
-    void what_is_missing_is_named()
+    void each_missing_requirement_is_reported_data() { shells(); }
+    void each_missing_requirement_is_reported()
     {
         m->plan.hosts = {{u"localhost"_s, u"192.0.2.7"_s}};
         m->plan.connection().port = freePort();
@@ -105,8 +105,8 @@ private slots:
             QVERIFY2(run.output.contains(text), qPrintable(text + u'\n' + run.output));
     }
 
-    void heap_that_the_host_does_not_have_data() { shells(); }
-    void heap_that_the_host_does_not_have()
+    void heap_larger_than_the_host_memory_fails_data() { shells(); }
+    void heap_larger_than_the_host_memory_fails()
     {
         m->node.heapSize = u"900000g"_s;
         const ScriptRun run = check();
@@ -116,8 +116,8 @@ private slots:
             qPrintable(run.output));
     }
 
-    void subversion_needs_a_home_folder_data() { shells(); }
-    void subversion_needs_a_home_folder()
+    void subversion_warns_of_a_missing_user_home_directory_data() { shells(); }
+    void subversion_warns_of_a_missing_user_home_directory()
     {
         const QByteArray path = qgetenv("PATH");
         const auto restore = qScopeGuard([&path] { qputenv("PATH", path); });
@@ -132,8 +132,8 @@ private slots:
     }
 
     /// The launcher starts Java with IPv4 only.
-    void ipv6_does_not_count_data() { shells(); }
-    void ipv6_does_not_count()
+    void ipv6_only_address_fails_data() { shells(); }
+    void ipv6_only_address_fails()
     {
         QTcpServer service;
         if (!service.listen(QHostAddress::LocalHostIPv6))
@@ -147,8 +147,8 @@ private slots:
     }
 
     /// A deployment writes them later.
-    void names_that_come_lead_to_their_addresses_data() { shells(); }
-    void names_that_come_lead_to_their_addresses()
+    void planned_host_names_resolve_to_their_planned_addresses_data() { shells(); }
+    void planned_host_names_resolve_to_their_planned_addresses()
     {
         m->plan.hosts = {{u"database.invalid"_s, u"127.0.0.1"_s}};
         m->plan.connection().host = u"database.invalid"_s;
@@ -162,8 +162,8 @@ private slots:
             u"ok       database.invalid:%1 answers (MySQL)\n"_s.arg(m_service.serverPort())));
     }
 
-    void server_that_runs_keeps_its_ports_data() { shells(); }
-    void server_that_runs_keeps_its_ports()
+    void running_server_may_use_its_own_ports_data() { shells(); }
+    void running_server_may_use_its_own_ports()
     {
         m->node.port = m_service.serverPort();
         {
@@ -184,8 +184,8 @@ private slots:
         QCOMPARE(check().exitCode, 1);
     }
 
-    void start_goes_by_the_server_and_not_by_its_number_data() { shells(); }
-    void start_goes_by_the_server_and_not_by_its_number()
+    void start_ignores_a_stale_pid_file_but_not_a_running_server_data() { shells(); }
+    void start_ignores_a_stale_pid_file_but_not_a_running_server()
     {
         QFETCH(const QStringList, shell);
         m->plan.nodes[1].port = m_service.serverPort();
@@ -226,8 +226,8 @@ private slots:
     }
 
     /// Their installation folder is made by the deployment.
-    void home_that_comes_is_not_missed_data() { shells(); }
-    void home_that_comes_is_not_missed()
+    void home_that_the_deployment_creates_may_be_missing_data() { shells(); }
+    void home_that_the_deployment_creates_may_be_missing()
     {
         m->home = m->folder.filePath(u"none"_s);
         const ScriptRun before = check();
@@ -237,8 +237,8 @@ private slots:
     }
 
     /// A bash that SSH has started reads it, whatever it is started for.
-    void own_bashrc_does_not_count_data() { shells(); }
-    void own_bashrc_does_not_count()
+    void bashrc_of_the_user_is_ignored_data() { shells(); }
+    void bashrc_of_the_user_is_ignored()
     {
         ScriptHome::put(m->folder.filePath(u".bashrc"_s), "exit 1\n");
         const QByteArray home = qgetenv("HOME");

@@ -40,7 +40,7 @@ class TestClientSteps : public QObject {
     Q_OBJECT
 
 private slots:
-    void web_pages_follow_role_and_port_offset()
+    void web_urls_follow_role_and_port_offset()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.nodes.last().portOffset = 2;
@@ -50,7 +50,7 @@ private slots:
                  u"https://%1:9445/portal"_s.arg(plan.nodes.last().ip));
     }
 
-    void integrator_is_told_where_to_send()
+    void integrator_steps_contain_the_receiver_url()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
         QString all;
@@ -61,7 +61,7 @@ private slots:
         QVERIFY(all.contains(u"\"receiverURL\">{tcp://%1:7612|"_s.arg(plan.nodes[0].ip)));
     }
 
-    void every_client_gets_its_lines_data()
+    void every_client_product_gets_its_configuration_lines_data()
     {
         QTest::addColumn<QString>("family");
         QTest::addColumn<QStringList>("lines");
@@ -98,7 +98,7 @@ private slots:
         QTest::newRow("integrator")
             << u"wso2ei-"_s << QStringList{u"thrift  {tcp://10.0.0.1:7612,tcp://10.0.0.2:7612}"_s};
     }
-    void every_client_gets_its_lines()
+    void every_client_product_gets_its_configuration_lines()
     {
         QFETCH(const QString, family);
         QFETCH(const QStringList, lines);
@@ -120,7 +120,7 @@ private slots:
         QVERIFY(products > 0);
     }
 
-    void balancer_knows_the_dashboards()
+    void load_balancer_configuration_lists_the_dashboard_nodes()
     {
         ClusterPlan plan = pairOf(u"wso2ei-6.1.1"_s);
         plan.nodes[0].hostName = plan.nodes[1].hostName = u"das.example.com"_s;
@@ -138,7 +138,7 @@ private slots:
         QVERIFY(!clientNotes(profile, plan).contains("nginx"_L1));
     }
 
-    void balancers_take_their_lines_data()
+    void load_balancers_accept_the_generated_configuration_data()
     {
         QTest::addColumn<QString>("first");
         QTest::addColumn<QByteArray>("frame");
@@ -148,7 +148,7 @@ private slots:
         QTest::newRow("HAProxy") << u"frontend "_s << "%1"_ba
                                  << QStringList{u"haproxy"_s, u"-c"_s, u"-f"_s};
     }
-    void balancers_take_their_lines()
+    void load_balancers_accept_the_generated_configuration()
     {
         QFETCH(const QString, first);
         QFETCH(const QByteArray, frame);
@@ -186,14 +186,14 @@ private slots:
         QVERIFY2(balancer.exitCode() == 0 && !said.contains("WARNING"), said.constData());
     }
 
-    void ports_follow_each_offset()
+    void receiver_urls_follow_each_port_offset()
     {
         ClusterPlan plan = pairOf(u"wso2is-analytics-5.5.0"_s);
         plan.nodes[1].portOffset = 3;
         QVERIFY(textsFor(plan).first().contains("{tcp://10.0.0.1:7612|tcp://10.0.0.2:7614}"_L1));
     }
 
-    void only_receivers_are_named()
+    void client_steps_list_only_receiver_nodes()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2am-analytics-2.1.0"_s);
         const QString receivers = u"{tcp://%1:7612|tcp://%2:7612}"_s;

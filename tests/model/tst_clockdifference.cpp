@@ -11,7 +11,7 @@ class TestClockDifference : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_difference_is_weighed_data()
+    void status_depends_on_the_size_of_the_clock_difference_data()
     {
         QTest::addColumn<int>("theirs");
         QTest::addColumn<int>("resolution");
@@ -33,7 +33,7 @@ private slots:
         QTest::newRow("much behind")
             << -31'000 << 0 << ProbeStatus::Warned << -31'000 << u"before the first start"_s;
     }
-    void a_difference_is_weighed()
+    void status_depends_on_the_size_of_the_clock_difference()
     {
         QFETCH(const int, theirs);
         QFETCH(const int, resolution);
@@ -48,7 +48,7 @@ private slots:
         QCOMPARE(issue.hint.isEmpty(), issue.status == ProbeStatus::Passed);
     }
 
-    void a_date_is_read_data()
+    void http_date_is_parsed_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<qint64>("seconds");
@@ -57,7 +57,7 @@ private slots:
         QTest::newRow("words") << u"yesterday"_s << qint64(-1);
         QTest::newRow("other zone") << u"Sun, 22 Nov 2026 04:09:41 +0200"_s << qint64(-1);
     }
-    void a_date_is_read()
+    void http_date_is_parsed()
     {
         QFETCH(const QString, text);
         const std::optional<QDateTime> date = parseHttpDate(text);

@@ -14,7 +14,7 @@ class TestClusterSummary : public QObject {
     Q_OBJECT
 
 private slots:
-    void healthy_cluster_is_one()
+    void healthy_cluster_is_summarised_as_one_cluster()
     {
         test::LogCluster cluster(m_plan);
         cluster.startAll();
@@ -26,7 +26,7 @@ private slots:
         QCOMPARE(summary.open, 0);
     }
 
-    void nothing_started_joins_nothing()
+    void no_node_has_joined_before_any_is_started()
     {
         const ClusterSummary summary = summaryOf(judge(test::LogCluster(m_plan)));
         QCOMPARE(summary.clusters.size(), m_plan.nodes.size());
@@ -35,7 +35,7 @@ private slots:
         QCOMPARE_GE(summary.open, m_plan.nodes.size());
     }
 
-    void node_that_is_to_come_is_an_open_matter()
+    void node_not_yet_started_is_pending_and_not_an_error()
     {
         test::LogCluster cluster(m_plan);
         for (const NodePlan &node : m_plan.nodes.first(m_plan.nodes.size() - 1))
@@ -47,7 +47,7 @@ private slots:
         QCOMPARE_GE(summary.open, 1);
     }
 
-    void split_shows_both_sides_the_larger_first()
+    void split_brain_shows_both_sides_with_the_larger_first()
     {
         test::LogCluster cluster(m_plan);
         cluster.startAll();
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE_GE(summary.errors, 2);
     }
 
-    void report_has_each_node_and_below_it_its_issues()
+    void report_lists_each_node_followed_by_its_issues()
     {
         test::LogCluster cluster(m_plan);
         cluster.startAll();
@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(lines.last(), QString());
     }
 
-    void a_cause_is_said_once_for_its_nodes()
+    void shared_cause_is_reported_once_with_all_its_nodes()
     {
         test::LogCluster cluster(m_plan);
         cluster.startAll();
@@ -90,7 +90,7 @@ private slots:
         QCOMPARE(causes.last().issue.id, u"log.errors"_s);
     }
 
-    void what_follows_from_a_cause_is_not_said()
+    void consequences_of_a_cause_are_not_reported()
     {
         test::LogCluster cluster(m_plan);
         cluster.startAll();

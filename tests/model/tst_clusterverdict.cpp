@@ -59,14 +59,14 @@ class TestClusterVerdict : public QObject {
     Q_OBJECT
 
 private slots:
-    void cluster_started_one_by_one_is_fine_data()
+    void cluster_started_node_by_node_has_no_issues_data()
     {
         QTest::addColumn<ClusterPlan>("plan");
         QTest::newRow("seven nodes") << sevenNodes();
         QTest::newRow("3.0.0") << samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         QTest::newRow("two nodes, HA") << samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     }
-    void cluster_started_one_by_one_is_fine()
+    void cluster_started_node_by_node_has_no_issues()
     {
         QFETCH(const ClusterPlan, plan);
         LogCluster cluster(plan);
@@ -82,7 +82,7 @@ private slots:
         QVERIFY(verdicts[0].state.contains("HA active"_L1));
     }
 
-    void earlier_leader_within_one_cluster_is_no_split_brain()
+    void outdated_leader_in_one_cluster_is_not_a_split_brain()
     {
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
@@ -93,7 +93,7 @@ private slots:
     }
 
     /// Each node knows those that came after it; which these are, the logs decide together.
-    void cluster_started_in_any_order_is_fine()
+    void cluster_started_in_any_order_has_no_issues()
     {
         ClusterPlan plan = sevenNodes();
         for (int turn = 0; turn < 7; ++turn) {
@@ -104,14 +104,14 @@ private slots:
         }
     }
 
-    void node_that_was_started_again_is_fine_data()
+    void restarted_node_has_no_issues_data()
     {
         QTest::addColumn<QString>("node");
         QTest::newRow("the coordinator") << u"receiver1"_s;
         QTest::newRow("the last") << u"dashboard"_s;
         QTest::newRow("one between") << u"analyzer1"_s;
     }
-    void node_that_was_started_again_is_fine()
+    void restarted_node_has_no_issues()
     {
         QFETCH(const QString, node);
         for (const bool orderly : {true, false}) {
@@ -124,7 +124,7 @@ private slots:
     }
 
     /// The join line is of an earlier run: the other log has a newer one, which never got in.
-    void join_of_an_earlier_run_proves_nothing()
+    void join_from_an_earlier_run_is_ignored()
     {
         LogCluster cluster(sevenNodes());
         cluster.startAll();
@@ -135,7 +135,7 @@ private slots:
         QCOMPARE(verdictOf(verdicts, u"receiver1"_s).missing, QStringList{u"dashboard"_s});
     }
 
-    void same_request_in_two_logs_proves_a_pair()
+    void same_request_in_two_logs_confirms_membership()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         const QString &first = plan.nodes[0].id;
@@ -154,7 +154,7 @@ private slots:
     }
 
     /// Let in together while a third was up: neither of the two ever logs the other.
-    void nodes_that_started_together_are_in_the_cluster_that_took_both_in()
+    void nodes_started_together_are_members_through_a_third_node()
     {
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
@@ -175,7 +175,7 @@ private slots:
         QCOMPARE(verdictOf(verdicts, u"analyzer1"_s).missing.size(), 3);
     }
 
-    void who_died_joins_nobody()
+    void joins_logged_by_a_dead_node_are_ignored()
     {
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
@@ -193,7 +193,7 @@ private slots:
     }
 
     /// Hazelcast advertises 127.0.0.1 with port 0.
-    void loopback_address_is_the_one_cause()
+    void loopback_address_is_reported_as_the_only_cause()
     {
         LogCluster cluster(sevenNodes());
         cluster.startAll();
@@ -207,7 +207,7 @@ private slots:
                  QStringList{u"indexer1 cluster.loopback"_s});
     }
 
-    void member_given_by_a_host_name_is_the_node()
+    void member_is_matched_when_logged_with_a_host_name()
     {
         ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
@@ -218,7 +218,7 @@ private slots:
         QCOMPARE(issuesOf(verdictsOf(plan, cluster)), QStringList());
     }
 
-    void two_merged_clusters_are_one()
+    void two_merged_clusters_count_as_one()
     {
         const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         LogCluster cluster(plan);
@@ -236,7 +236,7 @@ private slots:
         QCOMPARE(verdicts[0].missing, QStringList());
     }
 
-    void what_is_wrong_is_found_where_it_is_data()
+    void each_problem_is_reported_on_the_affected_node_data()
     {
         QTest::addColumn<Spoil>("spoil");
         QTest::addColumn<QStringList>("found"); ///< "NODE ID", among others
@@ -244,7 +244,7 @@ private slots:
         addClusterRows();
         addRoleRows();
     }
-    void what_is_wrong_is_found_where_it_is()
+    void each_problem_is_reported_on_the_affected_node()
     {
         QFETCH(const Spoil, spoil);
         QFETCH(const QStringList, found);
@@ -269,13 +269,13 @@ private slots:
             QVERIFY2(all.count(one) == 1 || one.contains(" member."_L1), qPrintable(one));
     }
 
-    void every_issue_has_a_row()
+    void every_issue_id_has_a_test_row()
     {
         for (const QString &id : verdictIds())
             QVERIFY2(m_seen.contains(id), qPrintable(id));
     }
 
-    void place_is_the_line_that_shows_it()
+    void issue_points_to_its_log_line()
     {
         LogCluster cluster(sevenNodes());
         cluster.startAll();
@@ -288,7 +288,7 @@ private slots:
         QVERIFY2(line.contains("Cluster domain: other"), line.constData());
     }
 
-    void node_that_died_is_missed_by_all()
+    void dead_node_is_missing_from_all_other_nodes()
     {
         LogCluster cluster(sevenNodes());
         cluster.startAll();
@@ -302,7 +302,7 @@ private slots:
         QVERIFY(!issuesOf(verdicts).contains(u"receiver1 member.missing"_s)); // said once
     }
 
-    void absent_log_leaves_only_its_node_unproved()
+    void missing_log_leaves_only_its_own_node_unconfirmed()
     {
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
@@ -322,7 +322,7 @@ private slots:
         QCOMPARE(verdicts[1].issues.first().id, u"member.unproved"_s);
     }
 
-    void cut_log_shows_no_absence()
+    void truncated_log_is_reported_only_as_truncated()
     {
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);

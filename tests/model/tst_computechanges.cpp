@@ -75,7 +75,7 @@ class TestComputeChanges : public QObject {
     Q_OBJECT
 
 private slots:
-    void members_are_all_others_or_those_of_one_role()
+    void members_are_all_other_nodes_or_the_nodes_of_one_role()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const auto listed = [&plan](const QString &nodeId) {
@@ -104,7 +104,7 @@ private slots:
         }
     }
 
-    void changes_name_the_line_that_they_make()
+    void each_change_has_its_line_number()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const Result<NodeChanges> changes = changesOf(plan, u"receiver1"_s, *samplePack());
@@ -126,7 +126,7 @@ private slots:
         QVERIFY(checked > 15);
     }
 
-    void no_password_stands_in_a_change()
+    void changes_contain_no_password()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         for (const NodePlan &node : plan.nodes) {
@@ -158,7 +158,7 @@ private slots:
                      qPrintable(change.after));
     }
 
-    void pack_without_launchers_is_enough()
+    void missing_launcher_is_not_an_error()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const QString launcher = u"bin/wso2server.sh"_s;
@@ -177,7 +177,7 @@ private slots:
         QVERIFY(fileOf(*receiver, launcher) == nullptr);
     }
 
-    void what_a_missing_launcher_needs_is_noted()
+    void settings_for_a_missing_launcher_become_a_note()
     {
         const QString product = u"wso2ei-6.1.1"_s;
         const QString launcher = profileById(product)->launcher;
@@ -249,7 +249,7 @@ private slots:
                       u"mysql.password contains a line break or another unsupported character"_s);
     }
 
-    void errors_carry_the_key_that_mends_them()
+    void errors_point_to_the_plan_key_to_correct()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const auto whereOf = [&plan](const Secrets &secrets) {
@@ -263,7 +263,7 @@ private slots:
         QCOMPARE(whereOf({{kDatabasePasswordName, u"a"_s}}), u"deploymentSync/clientJars"_s);
     }
 
-    void host_with_a_zone_keeps_its_port()
+    void ipv6_host_with_a_zone_keeps_its_port()
     {
         DatabaseConnection mysql;
         mysql.host = u"fe80::1%1"_s;

@@ -45,7 +45,7 @@ class TestDatabaseTypes : public QObject {
     Q_OBJECT
 
 private slots:
-    void urls_are_of_the_form_that_the_driver_takes_data()
+    void jdbc_urls_have_the_format_of_each_driver_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("url");
@@ -55,7 +55,7 @@ private slots:
         QTest::newRow("SQL Server")
             << u"sqlserver"_s << u"jdbc:sqlserver://db:1433;databaseName=userdb;a=b"_s;
     }
-    void urls_are_of_the_form_that_the_driver_takes()
+    void jdbc_urls_have_the_format_of_each_driver()
     {
         QFETCH(const QString, type);
         ClusterPlan plan = planOn(type);
@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(jdbcUrl(plan, plan.databases.users), u"jdbc:x:userdb"_s);
     }
 
-    void names_of_their_own()
+    void sid_instance_and_schema_appear_in_the_url()
     {
         DatabaseConnection oracle;
         changeType(oracle, typeNamed("oracle"_L1));
@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(quotedIdentifier(typeNamed("sqlserver"_L1), u"a]b"_s), u"[a]]b]"_s);
     }
 
-    void plans_and_homes_keep_them_data()
+    void database_type_round_trips_through_plan_and_homes_data()
     {
         QTest::addColumn<QString>("type");
         for (const DatabaseType &type : databaseTypes())
@@ -93,7 +93,7 @@ private slots:
     }
     /// A plan is read back as it was written; its homes are opened with what the kind needs, and a
     /// second write changes nothing.
-    void plans_and_homes_keep_them()
+    void database_type_round_trips_through_plan_and_homes()
     {
         QFETCH(const QString, type);
         const ClusterPlan plan = planOn(type);
@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(second->files.size(), 0);
     }
 
-    void mistakes_of_the_packs_are_cured_data()
+    void known_mistakes_in_the_packs_are_corrected_data()
     {
         DAS_NEEDS_STOCK();
         QTest::addColumn<QString>("tree");
@@ -128,7 +128,7 @@ private slots:
                 QTest::addRow("%s, %s", qPrintable(tree), qPrintable(type)) << tree << type;
     }
     /// (facts: databases, postgresql; databases, sql server). Every other byte stays.
-    void mistakes_of_the_packs_are_cured()
+    void known_mistakes_in_the_packs_are_corrected()
     {
         QFETCH(const QString, tree);
         QFETCH(const QString, type);
@@ -166,7 +166,7 @@ private slots:
         QCOMPARE(again->files.size(), 0);
     }
 
-    void long_names_fit_into_the_registry()
+    void registry_columns_are_widened_where_the_pack_needs_it()
     {
         ClusterPlan plan = planOn(u"postgresql"_s);
         plan.connection().host = u"db"_s;
@@ -176,7 +176,7 @@ private slots:
         QVERIFY(!tableCommands(*profileById(u"wso2ei-6.2.0"_s), plan, true).contains("sed"_L1));
     }
 
-    void each_client_gets_its_own_statements()
+    void each_database_type_gets_its_own_sql_and_client_command()
     {
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
         const auto has = [&profile](const char *type, const QString &sql, const QString &command) {
@@ -193,7 +193,7 @@ private slots:
     }
 
     /// A client that is given no host would make them where it runs.
-    void databases_are_made_on_no_other_server()
+    void script_never_creates_databases_on_the_wrong_server()
     {
         const ProductProfile &profile = *profileById(u"wso2das-3.1.0"_s);
         const auto scriptFor = [&profile](const char *type, const QString &url) {
@@ -214,7 +214,7 @@ private slots:
         QVERIFY(databasesScript(profile, plan).contains("\nmysql -h m.example -P 3308 "_L1));
     }
 
-    void a_database_belongs_to_its_account()
+    void database_is_owned_by_its_own_user()
     {
         ClusterPlan plan = planOn(u"postgresql"_s);
         plan.databases.users.user = u"people"_s;
@@ -225,7 +225,7 @@ private slots:
         QVERIFY(sql.contains(u"'CREATE DATABASE \"regdb\" OWNER \"wso2\"'"_s));
     }
 
-    void oracle_needs_no_user_and_a_url_no_host()
+    void oracle_needs_no_user_and_a_url_needs_no_host()
     {
         ClusterPlan plan = planOn(u"oracle"_s);
         plan.connection().user.clear();

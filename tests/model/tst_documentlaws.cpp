@@ -145,7 +145,7 @@ private slots:
         m_places += places.size();
     }
 
-    void most_xml_values_were_reached() { QCOMPARE_GT(m_places, 3000); }
+    void more_than_3000_xml_values_were_tested() { QCOMPARE_GT(m_places, 3000); }
 
     void properties_can_be_set_data()
     {
@@ -177,9 +177,9 @@ private slots:
         }
     }
 
-    void most_keys_were_reached() { QCOMPARE_GT(m_keys, 300); }
+    void more_than_300_property_keys_were_tested() { QCOMPARE_GT(m_keys, 300); }
 
-    void comments_hide_what_is_wanted_data()
+    void uncommenting_changes_one_line_and_yields_the_value_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("at");
@@ -190,7 +190,7 @@ private slots:
         QTest::newRow("symbolic link")
             << u"spark-defaults.conf"_s << u"carbon.das.symbolic.link"_s << u"/opt/das"_s;
     }
-    void comments_hide_what_is_wanted()
+    void uncommenting_changes_one_line_and_yields_the_value()
     {
         QFETCH(const QString, name);
         QFETCH(const QString, at);

@@ -108,7 +108,7 @@ private slots:
         QVERIFY(textOf(u"README.md"_s).split(gap, Qt::SkipEmptyParts).size() <= 900);
     }
 
-    void links_lead_somewhere()
+    void links_have_existing_targets()
     {
         int count = 0;
         for (const QString &path : documents()) {
@@ -129,7 +129,7 @@ private slots:
     }
 
     /// `model/plan/settings.cpp`, or below the folder of the document; not `profiles/ID.xml`.
-    void named_files_exist()
+    void mentioned_files_exist()
     {
         static const QRegularExpression placeholder(u"[/_][A-Z]{2}"_s);
         const QDir top(test::sourceFolder());
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(count > 40);
     }
 
-    void every_key_of_the_plan_is_explained()
+    void every_plan_key_is_documented()
     {
         const QString page = prose(kPlanFile);
         QStringList paths;
@@ -164,7 +164,7 @@ private slots:
         QCOMPARE(captured(keys, u"^\\| `([^`]+)` \\|"_s), paths);
     }
 
-    void every_database_is_explained()
+    void every_database_is_documented()
     {
         QStringList keys;
         for (const SharedDatabase &shared : sharedDatabases())
@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(captured(databases, u"^\\| `(\\w+)` \\|"_s), keys + QStringList{u"local"_s});
     }
 
-    void sample_of_the_plan_file_is_sound()
+    void documented_sample_plan_has_no_errors()
     {
         const QString json =
             textOf(kPlanFile).section(u"```json\n"_s, 1, 1).section(u"```"_s, 0, 0);

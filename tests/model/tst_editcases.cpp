@@ -29,8 +29,8 @@ class TestEditCases : public QObject {
     Q_OBJECT
 
 private slots:
-    void case_gives_what_it_says_data() { rowPerCase(); }
-    void case_gives_what_it_says()
+    void each_case_gives_the_expected_output_or_error_data() { rowPerCase(); }
+    void each_case_gives_the_expected_output_or_error()
     {
         QFETCH(const QString, path);
         const Result<test::EditCase> read = test::readEditCase(path);
@@ -51,8 +51,8 @@ private slots:
         QCOMPARE(edited->bytes(), read->after.value_or(read->before));
     }
 
-    void edits_keep_to_the_laws_data() { rowPerCase(); }
-    void edits_keep_to_the_laws()
+    void edits_satisfy_the_invariants_data() { rowPerCase(); }
+    void edits_satisfy_the_invariants()
     {
         QFETCH(const QString, path);
         const Result<test::EditCase> read = test::readEditCase(path);
@@ -67,8 +67,8 @@ private slots:
         }
     }
 
-    void shell_reads_the_result_data() { rowPerCase(); }
-    void shell_reads_the_result()
+    void edited_shell_script_has_valid_syntax_data() { rowPerCase(); }
+    void edited_shell_script_has_valid_syntax()
     {
         QFETCH(const QString, path);
         const Result<test::EditCase> read = test::readEditCase(path);

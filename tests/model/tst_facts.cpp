@@ -60,7 +60,7 @@ class TestFacts : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_fact_has_a_name_of_its_own_and_a_source()
+    void each_fact_has_a_unique_name_and_a_source()
     {
         static const QRegularExpression source(u"(^|\\s)(Read|Run|Reported): \\S"_s);
         QSet<QString> names;
@@ -93,7 +93,7 @@ private slots:
         QVERIFY(count > 200);
     }
 
-    void nothing_cites_what_a_clone_lacks()
+    void sources_cite_no_files_outside_the_repository()
     {
         for (const auto &[path, text] : sources().asKeyValueRange()) {
             const bool findsStock =

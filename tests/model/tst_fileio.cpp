@@ -52,7 +52,7 @@ private slots:
             QStringList());
     }
 
-    void older_file_keeps_its_mode_unless_the_new_one_is_private()
+    void existing_file_keeps_its_mode_unless_written_as_private()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"shared"_s);
@@ -64,7 +64,7 @@ private slots:
         QCOMPARE(modeOf(path), 0600U);
     }
 
-    void link_is_followed()
+    void writing_follows_symbolic_links()
     {
         const QTemporaryDir folder;
         QVERIFY(QDir(folder.path()).mkdir(u"below"_s));
@@ -80,7 +80,7 @@ private slots:
         }
     }
 
-    void pipe_is_written_into()
+    void writing_to_a_pipe_does_not_replace_it()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"pipe"_s);
@@ -99,7 +99,7 @@ private slots:
         ::close(reader);
     }
 
-    void file_that_is_open_as_output_gets_the_bytes_behind_the_others()
+    void writing_to_an_open_descriptor_appends()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"log"_s);
@@ -111,7 +111,7 @@ private slots:
         QCOMPARE(*readFile(path), QByteArray("before\nplan\nafter\n"));
     }
 
-    void full_device_is_a_failure()
+    void writing_to_a_full_device_fails()
     {
         const int full = ::open("/dev/full", O_WRONLY);
         const QString path = u"/dev/fd/%1"_s.arg(full);
@@ -119,7 +119,7 @@ private slots:
         ::close(full);
     }
 
-    void older_file_is_kept_where_it_differs()
+    void older_file_is_kept_only_if_it_differs()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
@@ -131,7 +131,7 @@ private slots:
         QCOMPARE(*readFile(path), QByteArray("two"));
     }
 
-    void device_that_never_ends_is_given_up()
+    void reading_an_endless_device_stops_at_the_size_limit()
     {
         QVERIFY_ERROR(readFile(u"/dev/zero"_s), u"/dev/zero: is too long; the limit is 64 MB"_s);
     }
@@ -148,7 +148,7 @@ private slots:
         QCOMPARE(*read, QByteArray("plan"));
     }
 
-    void pipe_where_a_file_should_be_is_not_waited_for()
+    void reading_a_regular_file_refuses_a_pipe_without_blocking()
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"pipe"_s);
@@ -158,7 +158,7 @@ private slots:
         QVERIFY_ERROR(readRegularFile(folder.filePath(u"gone"_s)), u"gone: cannot be read"_s);
     }
 
-    void missing_file_is_named()
+    void error_names_the_missing_file()
     {
         QVERIFY_ERROR(readFile(u"/nonexistent/file"_s), u"/nonexistent/file"_s);
     }

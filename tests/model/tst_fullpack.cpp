@@ -129,14 +129,14 @@ private slots:
         ::tzset();
     }
 
-    void all_but_the_changed_files_is_copied_as_it_is_data()
+    void unchanged_entries_are_copied_verbatim_data()
     {
         QTest::addColumn<QStringList>("options");
         QTest::newRow("sizes before the data") << QStringList{u"--odd"_s};
         QTest::newRow("sizes behind the data") << QStringList{u"--odd"_s, u"--streamed"_s};
     }
 
-    void all_but_the_changed_files_is_copied_as_it_is()
+    void unchanged_entries_are_copied_verbatim()
     {
         QFETCH(QStringList, options);
         const QString zip = m_folder->filePath(u"pack.zip"_s);
@@ -160,7 +160,7 @@ private slots:
         }
     }
 
-    void common_tools_read_all_of_it_data()
+    void common_zip_tools_read_the_whole_pack_data()
     {
         QTest::addColumn<QStringList>("call");
         QTest::newRow("unzip") << QStringList{u"unzip"_s, u"-tq"_s};
@@ -172,7 +172,7 @@ private slots:
             QTest::newRow("Java") << QStringList{u"jar"_s, u"tf"_s};
     }
 
-    void common_tools_read_all_of_it()
+    void common_zip_tools_read_the_whole_pack()
     {
         QFETCH(QStringList, call);
         QVERIFY_OK(write(m_long));
@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(QProcess::execute(program, call + QStringList(out() + u"/receiver1.zip"_s)), 0);
     }
 
-    void more_than_the_old_format_counts_is_copied_too()
+    void zip64_pack_is_copied()
     {
         const QString zip = m_folder->filePath(u"pack.zip"_s);
         QVERIFY(test::makePackZip(zip, {u"--zip64"_s}));
@@ -210,7 +210,7 @@ private slots:
         }
     }
 
-    void unpacked_is_a_home_with_nothing_left_to_change()
+    void unpacked_pack_needs_no_further_change()
     {
         QVERIFY_OK(write(m_odd));
         for (const NodePlan &node : m_plan.nodes) {
@@ -257,7 +257,7 @@ private slots:
                                                     kTop + u"das-setup/manifest.json"_s}));
     }
 
-    void damaged_entry_is_named()
+    void damaged_entry_is_reported()
     {
         const QString zip = m_folder->filePath(u"damaged.zip"_s);
         QVERIFY(QFile::copy(m_odd, zip));
@@ -272,7 +272,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(out()));
     }
 
-    void readme_tells_to_unzip_data()
+    void readme_explains_how_to_unzip_data()
     {
         QTest::addColumn<QString>("home");
         QTest::addColumn<QByteArray>("lines");
@@ -288,7 +288,7 @@ private slots:
                                         "unzip receiver1.zip\nDAS_HOME=$PWD/wso2das-3.0.0\n");
     }
 
-    void readme_tells_to_unzip()
+    void readme_explains_how_to_unzip()
     {
         QFETCH(QString, home);
         QFETCH(QByteArray, lines);
@@ -301,7 +301,7 @@ private slots:
         QVERIFY(!readme.contains("apply.sh") && !readme.contains("rollback.sh"));
     }
 
-    void only_the_owner_reads_it_from_the_first_byte_on()
+    void pack_is_private_from_the_first_byte()
     {
         QStringList seen;
         const auto look = [&](int) {
@@ -323,7 +323,7 @@ private slots:
             QCOMPARE(modeOf(out() + u'/' + node.id + u".zip"_s), 0600U);
     }
 
-    void stop_in_the_middle_of_a_pack_leaves_not_even_the_folder()
+    void cancel_during_a_pack_leaves_no_output_folder()
     {
         int calls = 0;
         const auto stop = [&calls](int) { return ++calls < 5; };
@@ -332,14 +332,14 @@ private slots:
         QCOMPARE(entriesOf(m_folder->path()), QStringList());
     }
 
-    void failure_in_the_middle_of_a_pack_leaves_not_even_the_folder()
+    void failure_during_a_pack_leaves_no_output_folder()
     {
         const FileLimit limit(3'000'000);
         QVERIFY_ERROR(write(m_long), u"cannot be written: File too large"_s);
         QCOMPARE(entriesOf(m_folder->path()), QStringList());
     }
 
-    void too_little_room_is_told_before_anything_is_written()
+    void lack_of_disk_space_is_reported_before_writing()
     {
         const QByteArray place = QFile::encodeName(m_folder->filePath(u"a"_s));
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
@@ -364,7 +364,7 @@ private slots:
         QVERIFY_OK(write(m_long));
     }
 
-    void source_of_no_use_is_named_data()
+    void unusable_source_is_reported_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("message");
@@ -374,7 +374,7 @@ private slots:
         QTest::newRow("cut short") << pack.first(pack.size() / 2) << u"cannot be opened as a zip"_s;
     }
 
-    void source_of_no_use_is_named()
+    void unusable_source_is_reported()
     {
         QFETCH(QByteArray, bytes);
         QFETCH(QString, message);
@@ -389,7 +389,7 @@ private slots:
         QCOMPARE(entriesOf(m_folder->path()), QStringList{u"source"_s});
     }
 
-    void source_that_changes_meanwhile_is_told()
+    void source_that_changes_during_writing_is_reported()
     {
         const QString source = m_folder->filePath(u"source"_s);
         const QByteArray pack = readFile(m_long).value_or("");

@@ -24,7 +24,7 @@ class TestHadoopRpc : public QObject {
     Q_OBJECT
 
 private slots:
-    void the_greeting_is_what_hadoop_reads()
+    void greeting_has_the_hadoop_wire_format()
     {
         const QByteArray greeting = hadoopGreeting(u"das"_s, "a.Protocol");
         QVERIFY(greeting.startsWith(QByteArray("hrpc\x09\0\0", 7)));
@@ -36,7 +36,7 @@ private slots:
             greeting.endsWith(bytesField(2, bytesField(1, "das")) + bytesField(3, "a.Protocol")));
     }
 
-    void a_call_names_method_and_protocol()
+    void call_contains_method_and_protocol()
     {
         const QByteArray call = hadoopCall(7, {"a.Protocol", "getX"}, "\x08\x03");
         const QByteArray method =
@@ -46,7 +46,7 @@ private slots:
         QVERIFY(call.endsWith(char(method.size()) + method + "\x02\x08\x03"));
     }
 
-    void sizes_of_frames_are_told_from_other_protocols_data()
+    void frame_size_is_read_and_other_protocols_are_rejected_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<int>("expected");
@@ -59,13 +59,13 @@ private slots:
         QTest::newRow("tls") << QByteArray("\x15\x03\x01\0", 4) << 0;
         QTest::newRow("cut") << QByteArray("\0\0\0", 3) << 0;
     }
-    void sizes_of_frames_are_told_from_other_protocols()
+    void frame_size_is_read_and_other_protocols_are_rejected()
     {
         QFETCH(const QByteArray, bytes);
         QTEST(int(hadoopFrameSize(bytes).value_or(0)), "expected");
     }
 
-    void replies_are_read_data()
+    void replies_are_parsed_data()
     {
         QTest::addColumn<QByteArray>("frame");
         QTest::addColumn<QString>("expected");
@@ -94,7 +94,7 @@ private slots:
         QTest::newRow("two megabytes")
             << header(7, 1, bytesField(5, QByteArray(2'000'000, 'x'))) << u"refused"_s;
     }
-    void replies_are_read()
+    void replies_are_parsed()
     {
         QFETCH(const QByteArray, frame);
         const Result<HadoopReply> reply = parseHadoopReply(frame);
@@ -110,7 +110,7 @@ private slots:
         QTEST(found, "expected");
     }
 
-    void versions_of_old_servers_are_read_data()
+    void versions_of_old_servers_are_parsed_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<int>("expected");
@@ -121,7 +121,7 @@ private slots:
             << "Server IPC version 99999999999 cannot communicate with client version 9"_ba << 0;
         QTest::newRow("empty") << QByteArray() << 0;
     }
-    void versions_of_old_servers_are_read()
+    void versions_of_old_servers_are_parsed()
     {
         QFETCH(const QByteArray, bytes);
         QTEST(oldHadoopVersion(bytes), "expected");

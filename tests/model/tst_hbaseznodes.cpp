@@ -13,7 +13,7 @@ class TestHBaseZnodes : public QObject {
     Q_OBJECT
 
 private slots:
-    void names_of_servers_are_read_data()
+    void server_names_are_parsed_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("host");
@@ -28,7 +28,7 @@ private slots:
         QTest::newRow("no host") << u",16020,1"_s << QString() << 0;
         QTest::newRow("empty") << QString() << QString() << 0;
     }
-    void names_of_servers_are_read()
+    void server_names_are_parsed()
     {
         QFETCH(const QString, name);
         QFETCH(const QString, host);
@@ -38,7 +38,7 @@ private slots:
         QTEST(server.value_or(HBaseServer()).port, "port");
     }
 
-    void the_master_is_read_data()
+    void master_znode_is_parsed_data()
     {
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("host");
@@ -65,7 +65,7 @@ private slots:
         QTest::newRow("two megabytes")
             << "PBUF" + bytesField(9, QByteArray(2'000'000, 'x')) << QString() << false;
     }
-    void the_master_is_read()
+    void master_znode_is_parsed()
     {
         QFETCH(const QByteArray, data);
         QFETCH(const QString, host);
@@ -78,7 +78,7 @@ private slots:
         QTEST(master->isLegacyFormat, "isText");
     }
 
-    void every_prefix_of_the_master_is_refused_or_read()
+    void truncated_master_znode_is_rejected_or_parsed_correctly()
     {
         const QByteArray good = masterData("hbase-master", 16000);
         for (qsizetype size = 0; size < good.size(); ++size) {
@@ -88,7 +88,7 @@ private slots:
         }
     }
 
-    void the_version_is_read_data()
+    void version_is_parsed_data()
     {
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("version");
@@ -97,7 +97,7 @@ private slots:
         QTest::newRow("empty") << QByteArray() << QString();
         QTest::newRow("other bytes") << "PBUF\xff\xff\xff"_ba << QString();
     }
-    void the_version_is_read()
+    void version_is_parsed()
     {
         QFETCH(const QByteArray, data);
         QTEST(parseHBaseVersion(data), "version");

@@ -332,7 +332,7 @@ class TestHomesAsPeopleHaveThem : public QObject {
     Q_OBJECT
 
 private slots:
-    void nothing_changes_or_it_is_said_data()
+    void imported_home_stays_unchanged_or_the_change_is_reported_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("shape");
@@ -342,7 +342,7 @@ private slots:
                     << profile.id << shape;
     }
 
-    void nothing_changes_or_it_is_said()
+    void imported_home_stays_unchanged_or_the_change_is_reported()
     {
         QFETCH(const QString, product);
         QFETCH(const int, shape);
@@ -376,7 +376,7 @@ private slots:
         QVERIFY2(changed.isEmpty() == made.rule.isEmpty(), qPrintable(changed.join(u'\n')));
     }
 
-    void a_new_node_on_db2_gets_a_test_query_that_db2_takes()
+    void new_node_on_db2_gets_a_db2_validation_query()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.connection().url = u"jdbc:db2://db.example:50000/{database}"_s;
@@ -385,7 +385,7 @@ private slots:
         QCOMPARE(file.count("<validationQuery>SELECT 1 FROM SYSIBM.SYSDUMMY1<"), 3);
     }
 
-    void two_nodes_without_ha_mode_do_not_get_it()
+    void two_nodes_without_ha_mode_import_with_one_receiver()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const qsizetype node : {0, 1})
@@ -396,7 +396,7 @@ private slots:
         QCOMPARE(imported->plan.nodesWith(Role::Receiver).size(), 1);
     }
 
-    void a_wrong_own_address_is_one_issue_data()
+    void wrong_local_member_address_gives_one_issue_data()
     {
         QTest::addColumn<int>("pattern");
         QTest::addColumn<int>("node");
@@ -405,7 +405,7 @@ private slots:
         QTest::newRow("receiver of seven") << int(Pattern::FullyDistributed) << 1 << true;
         QTest::newRow("it may have moved") << int(Pattern::FullyDistributed) << 4 << false;
     }
-    void a_wrong_own_address_is_one_issue()
+    void wrong_local_member_address_gives_one_issue()
     {
         QFETCH(const int, pattern);
         QFETCH(const int, node);
@@ -423,7 +423,7 @@ private slots:
         QCOMPARE(imported->plan.nodes[node].ip, isCertain ? right.ip : u"192.0.2.99"_s);
     }
 
-    void an_address_that_was_forgotten_or_copied_does_not_spread()
+    void loopback_or_copied_address_is_corrected_with_one_error()
     {
         for (const bool isCopied : {false, true}) {
             Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
@@ -437,7 +437,7 @@ private slots:
         }
     }
 
-    void all_databases_of_a_node_elsewhere_are_one_error_with_each_place()
+    void node_on_another_database_server_gives_one_error_with_all_places()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         for (const QString &file : {kMaster, kMetrics, kStores})
@@ -450,7 +450,7 @@ private slots:
             imported->issues.first().fix.label.contains("Also in analytics-datasources.xml"_L1));
     }
 
-    void what_one_home_lacks_is_taken_from_the_other()
+    void value_missing_in_one_home_is_taken_from_the_other()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.registry = {u"/_system/nodes"_s, MountKind::Virtual, {}};
@@ -465,7 +465,7 @@ private slots:
         QCOMPARE(found.eventStore, plan.eventStore);
     }
 
-    void storm_beside_ha_mode_is_an_error()
+    void storm_mode_mixed_with_ha_mode_is_an_error()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         const QString modes = u"repository/conf/event-processor.xml"_s;
@@ -477,7 +477,7 @@ private slots:
             1);
     }
 
-    void another_number_of_shards_is_an_error()
+    void different_shard_count_is_an_error()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/analytics/analytics-config.xml"_s, u"<shardCount>6"_s,
@@ -486,7 +486,7 @@ private slots:
                  {uR"(import.index: node2: the number of shards is "8", but "6" on node1)"_s});
     }
 
-    void an_offset_from_a_system_property_does_not_become_0()
+    void port_offset_from_a_system_property_is_an_error_instead_of_0()
     {
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s));
         homes.edit(1, u"repository/conf/carbon.xml"_s, u"<Offset>0"_s, u"<Offset>${port.offset}"_s);
@@ -512,7 +512,7 @@ private slots:
         QCOMPARE(pack->profile->id, homes.plan.product);
     }
 
-    void only_a_pack_with_an_integrator_is_warned_of_its_ports()
+    void low_port_offset_is_reported_only_for_integrator_packs()
     {
         for (const QString &product : {u"wso2ei-6.1.1"_s, u"wso2is-analytics-5.5.0"_s}) {
             ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
@@ -548,7 +548,7 @@ private slots:
             QVERIFY2(file.changes.isEmpty(), qPrintable(file.path));
     }
 
-    void member_that_only_counts_is_left_alone()
+    void third_member_of_an_ha_pair_is_left_unchanged()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s);
         NodePlan third = plan.nodes.last();

@@ -65,7 +65,7 @@ class TestHostileDocuments : public QObject {
     Q_OBJECT
 
 private slots:
-    void xml_is_refused_with_its_file_and_reason_data()
+    void hostile_xml_is_refused_with_file_name_and_reason_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("reason");
@@ -144,7 +144,7 @@ private slots:
                 QByteArray(1000, '\0'),
             {});
     }
-    void xml_is_refused_with_its_file_and_reason()
+    void hostile_xml_is_refused_with_file_name_and_reason()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, reason);
@@ -178,14 +178,14 @@ private slots:
         QCOMPARE(edited->bytes(), QByteArray(bytes).replace("old", "new"));
     }
 
-    void profile_cannot_bring_entities_along_data()
+    void profile_with_entity_declarations_is_refused_data()
     {
         QTest::addColumn<QByteArray>("declarations");
         QTest::newRow("billion laughs") << laughs({}, "&");
         QTest::newRow("external") << QByteArray("<!ENTITY e9 SYSTEM 'file:///etc/passwd'>");
         QTest::newRow("undeclared") << QByteArray();
     }
-    void profile_cannot_bring_entities_along()
+    void profile_with_entity_declarations_is_refused()
     {
         QFETCH(const QByteArray, declarations);
         const auto noPart = [](const QString &name) -> Result<QByteArray> { return fail(name); };
@@ -195,7 +195,7 @@ private slots:
             u"x.xml:2: "_s);
     }
 
-    void what_is_odd_but_right_keeps_its_bytes_data()
+    void unusual_but_valid_xml_keeps_its_bytes_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         const QString text = u"<a>\r\n<c>old</c><d e=\"\u202e\u0301\U0001F600\"/></a>"_s;
@@ -223,7 +223,7 @@ private slots:
             return tag + "><c>old</c></a>";
         }();
     }
-    void what_is_odd_but_right_keeps_its_bytes()
+    void unusual_but_valid_xml_keeps_its_bytes()
     {
         QFETCH(const QByteArray, bytes);
         const Result<SourceText> source = decodeDocument(DocumentKind::Xml, bytes, kFile);

@@ -114,13 +114,13 @@ class TestHostileValues : public QObject {
 private slots:
     void initTestCase() { DAS_NEEDS_PROGRAM("python3"); }
 
-    void value_is_refused_or_arrives_data()
+    void hostile_value_is_refused_or_written_unchanged_data()
     {
         QTest::addColumn<int>("field");
         for (qsizetype i = 0; i < test::hostileFields().size(); ++i)
             QTest::newRow(test::hostileFields()[i].where) << int(i);
     }
-    void value_is_refused_or_arrives()
+    void hostile_value_is_refused_or_written_unchanged()
     {
         QFETCH(const int, field);
         const HostileField &hostile = test::hostileFields()[field];
@@ -156,7 +156,7 @@ private slots:
     }
 
     /// Of the launchers of EI, which the sample pack has not: an option and a variable.
-    void shell_gives_java_the_very_value()
+    void launcher_passes_the_exact_value_to_java()
     {
         const QByteArray script = "#!/bin/sh\n"
                                   "show() { for word; do printf '%s\\0' \"$word\"; done; }\n"
@@ -206,7 +206,7 @@ private slots:
         QCOMPARE_GT(run, 30);
     }
 
-    void password_is_refused_or_arrives()
+    void hostile_password_is_refused_or_written_unchanged()
     {
         const QTemporaryDir folder;
         const ClusterPlan plan =

@@ -79,7 +79,7 @@ private slots:
         m_network.setResolver("nameserver 127.0.0.1\noptions timeout:1 attempts:1\n");
     }
 
-    void a_name_is_judged_data()
+    void host_name_status_depends_on_how_it_resolves_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("planned");
@@ -117,7 +117,7 @@ private slots:
             << u"alias.test"_s << u"192.0.2.4"_s << u"passed warned passed"_s
             << u"The reverse DNS entry of 192.0.2.4 is first.test, not alias.test"_s;
     }
-    void a_name_is_judged()
+    void host_name_status_depends_on_how_it_resolves()
     {
         QFETCH(const QString, name);
         QFETCH(const QString, planned);
@@ -138,7 +138,7 @@ private slots:
         QVERIFY2(test::textOf(reports).contains(words), qPrintable(test::textOf(reports)));
     }
 
-    void every_name_of_the_plan_is_asked_once()
+    void every_host_name_in_the_plan_is_resolved_once()
     {
         ClusterPlan plan;
         plan.connection().host = u"db.test"_s;
@@ -160,7 +160,7 @@ private slots:
                               u"name.test eventStore/hdfs"_s, u"svn.test deploymentSync/url"_s}));
     }
 
-    void a_resolver_that_never_answers_is_left_in_time()
+    void silent_resolver_times_out_with_a_warning()
     {
         QUdpSocket silent;
         QVERIFY(silent.bind(QHostAddress::LocalHost, 53));
@@ -193,7 +193,7 @@ private slots:
         QVERIFY2(reports.first().status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
     }
 
-    void a_port_that_is_taken_is_named_data()
+    void port_in_use_is_reported_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<int>("port");
@@ -216,7 +216,7 @@ private slots:
         QTest::newRow("a port that is not used")
             << u"0.0.0.0"_s << 8000 << 0 << ProbeStatus::Warned << u"8000 (Embedded Kerberos"_s;
     }
-    void a_port_that_is_taken_is_named()
+    void port_in_use_is_reported()
     {
         QFETCH(const QString, address);
         QFETCH(const int, port);
@@ -234,7 +234,7 @@ private slots:
         QVERIFY(!server.hasPendingConnections());
     }
 
-    void connections_that_have_ended_hold_no_port()
+    void closed_connections_do_not_count_as_ports_in_use()
     {
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::LocalHost, 9443));
@@ -251,7 +251,7 @@ private slots:
         QVERIFY(!isPortTaken({}, 9443));
     }
 
-    void a_server_that_runs_holds_its_own_ports()
+    void ports_of_the_running_server_of_the_node_give_only_a_warning()
     {
         DAS_STARTS_PROGRAMS();
         QTcpServer server;
@@ -269,7 +269,7 @@ private slots:
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
     }
 
-    void only_nodes_of_this_machine_are_tested_for_ports()
+    void ports_are_tested_only_for_nodes_on_this_computer()
     {
         ClusterPlan plan;
         plan.nodes = {nodeAt(u"192.0.2.1"_s, {}), nodeAt(u"127.0.0.1"_s, {}), nodeAt({}, {})};

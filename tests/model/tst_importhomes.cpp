@@ -93,7 +93,7 @@ class TestImportHomes : public QObject {
     Q_OBJECT
 
 private slots:
-    void configured_homes_give_their_plan_back()
+    void importing_configured_homes_reproduces_the_plan()
     {
         const Homes homes(sevenNodes());
         const auto imported = importHomes(homes.opened);
@@ -103,14 +103,14 @@ private slots:
             QVERIFY2(found.severity != Severity::Error, qPrintable(wordsOf(found)));
     }
 
-    void other_values_come_back_too_data()
+    void non_default_values_are_imported_data()
     {
         QTest::addColumn<QString>("product");
         for (const ProductProfile &profile : builtInProfiles())
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 
-    void other_values_come_back_too()
+    void non_default_values_are_imported()
     {
         QFETCH(QString, product);
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, product);
@@ -139,7 +139,7 @@ private slots:
         QCOMPARE(planToJson(without->plan), planToJson(tellable(plan)));
     }
 
-    void file_that_a_home_lacks_is_named()
+    void missing_file_in_a_home_is_reported()
     {
         Homes homes(sevenNodes());
         homes.edited[kAnalyzer2]->missing.append(kRegistry);
@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(imported->plan, plan);
     }
 
-    void each_disagreement_is_named_and_nothing_else_data()
+    void each_mismatch_is_reported_without_other_issues_data()
     {
         QTest::addColumn<qsizetype>("node");
         QTest::addColumn<QString>("file");
@@ -279,7 +279,7 @@ private slots:
             u"<hostName>0.0.0.0<"_s, u"import.ha.host"_s);
     }
 
-    void each_disagreement_is_named_and_nothing_else()
+    void each_mismatch_is_reported_without_other_issues()
     {
         QFETCH(qsizetype, node);
         QFETCH(QString, file);
@@ -317,7 +317,7 @@ private slots:
             QVERIFY2(!all.contains(password), qPrintable(all));
     }
 
-    void a_password_in_a_url_that_stays_whole_is_left_out()
+    void password_is_removed_from_an_imported_url()
     {
         Homes homes(sevenNodes());
         homes.editAll(u"repository/conf/datasources/metrics-datasources.xml"_s,
@@ -332,7 +332,7 @@ private slots:
         QVERIFY(!wordsOf(imported->issues).join(u' ').contains(u"hunter2"_s));
     }
 
-    void what_the_plan_has_and_what_stays_is_told()
+    void imported_and_untouched_settings_are_listed()
     {
         Homes homes(sevenNodes());
         for (const qsizetype node : {kReceiver1, kAnalyzer2})
@@ -365,7 +365,7 @@ private slots:
         QCOMPARE(inArabic->settings.size(), imported->settings.size());
     }
 
-    void members_of_one_role_are_no_mistake()
+    void members_limited_to_one_role_are_not_an_issue()
     {
         ClusterPlan plan = sevenNodes();
         plan.cluster.wellKnownMembers = Role::Receiver;
@@ -375,7 +375,7 @@ private slots:
         QVERIFY(!rulesOf(*imported).join(u' ').contains(u"import.member"_s));
     }
 
-    void passwords_in_the_vault_are_read_back_as_that_choice()
+    void secure_vault_use_is_detected()
     {
         ClusterPlan plan = sevenNodes();
         plan.cluster.secureVault = true;
@@ -399,7 +399,7 @@ private slots:
         QVERIFY(rulesOf(*without).contains(u"import.vault.use cluster/secureVault"_s));
     }
 
-    void one_that_says_something_else_does_not_change_the_plan()
+    void one_deviating_node_does_not_change_the_plan()
     {
         Homes homes(sevenNodes());
         homes.edit(kReceiver1, kAxis2, u"wso2\\.qa\\.das\\.domain"_s, u"wso2.other"_s);
@@ -408,7 +408,7 @@ private slots:
         QCOMPARE(imported->plan, tellable(homes.plan));
     }
 
-    void node_that_lists_no_other_stays_alone()
+    void node_with_an_empty_member_list_gets_missing_member_errors()
     {
         Homes homes(sevenNodes());
         homes.edit(kReceiver1, kAxis2, u"(?s)<members>.*?</members>"_s, u"<members></members>"_s);
@@ -420,7 +420,7 @@ private slots:
         QCOMPARE(missing, homes.plan.nodes.size() - 1);
     }
 
-    void a_loopback_address_is_named_where_it_stands()
+    void loopback_address_is_reported_with_file_and_line()
     {
         Homes homes(sevenNodes());
         homes.edit(kAnalyzer2, kAxis2, u"localMemberHost\">192\\.0\\.2\\.23"_s,
@@ -435,7 +435,7 @@ private slots:
                  lineOf(homes.bytes(kAnalyzer2, kAxis2), u"localMemberHost\">127"_s));
     }
 
-    void other_spacing_line_ends_and_comments_mean_the_same()
+    void whitespace_line_endings_and_comments_do_not_affect_the_import()
     {
         Homes homes(sevenNodes());
         homes.edit(kAnalyzer2, kAxis2, u"<parameter name=\"domain\">"_s,
@@ -458,7 +458,7 @@ private slots:
             QVERIFY2(found.severity != Severity::Error, qPrintable(wordsOf(found)));
     }
 
-    void of_two_elements_the_one_counts_that_the_product_takes()
+    void duplicate_element_is_resolved_as_the_product_resolves_it()
     {
         Homes homes(sevenNodes());
         homes.edit(kAnalyzer2, kAxis2, u"<parameter name=\"domain\">"_s,
@@ -468,7 +468,7 @@ private slots:
         QCOMPARE(imported->plan, tellable(homes.plan));
     }
 
-    void an_hbase_datasource_that_no_store_uses_is_named()
+    void unused_hbase_datasource_is_reported()
     {
         Homes homes(sevenNodes());
         for (qsizetype node = 0; node < homes.edited.size(); ++node)
@@ -482,14 +482,14 @@ private slots:
         QVERIFY(imported->plan.eventStore.kind == EventStoreKind::Database);
     }
 
-    void stock_homes_are_said_to_be_so_data()
+    void unconfigured_homes_are_reported_as_original_data()
     {
         QTest::addColumn<QString>("product");
         for (const ProductProfile &profile : builtInProfiles())
             QTest::newRow(qPrintable(profile.id)) << profile.id;
     }
 
-    void stock_homes_are_said_to_be_so()
+    void unconfigured_homes_are_reported_as_original()
     {
         QFETCH(QString, product);
         const test::StandInPack pack(product);
@@ -506,7 +506,7 @@ private slots:
         QCOMPARE(imported->issues[0].place.file, u"/srv/a/das"_s);
     }
 
-    void stock_home_among_others_says_nothing_of_the_cluster()
+    void unconfigured_home_does_not_affect_the_cluster_settings()
     {
         Homes homes(sevenNodes());
         homes.edited[kAnalyzer2]->files.clear();
@@ -524,7 +524,7 @@ private slots:
 
     /// Seven nodes as the first guide has them: five members, no stores switched, no HA mode, the
     /// cacheId with its port twice.
-    void mistakes_of_the_guide_to_seven_nodes_are_named()
+    void mistakes_in_the_seven_node_guide_are_reported()
     {
         Homes homes(sevenNodes());
         for (qsizetype node = 0; node < homes.edited.size(); ++node) {
@@ -548,7 +548,7 @@ private slots:
 
     /// Two nodes as the second guide has them: HA mode is on, but the mode before it was left on;
     /// the cacheId names localhost; the link's key and value stand without a blank.
-    void mistakes_of_the_guide_to_two_nodes_are_named()
+    void mistakes_in_the_two_node_guide_are_reported()
     {
         const QString conf = u"wso2/analytics/conf/"_s;
         Homes homes(samplePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s));
@@ -572,7 +572,7 @@ private slots:
         QVERIFY(imported->issues.first().detail.contains(u"\"Single\""_s));
     }
 
-    void ids_come_from_the_folders_data()
+    void node_ids_come_from_the_folder_names_data()
     {
         QTest::addColumn<QStringList>("homes");
         QTest::addColumn<QStringList>("ids");
@@ -587,7 +587,7 @@ private slots:
                                 << QStringList{u"one"_s};
     }
 
-    void ids_come_from_the_folders()
+    void node_ids_come_from_the_folder_names()
     {
         QFETCH(QStringList, homes);
         QFETCH(QStringList, ids);
@@ -604,7 +604,7 @@ private slots:
         QCOMPARE(found, ids);
     }
 
-    void copies_beside_each_other_are_no_error()
+    void missing_spark_link_is_only_a_warning()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
         plan.spark.symbolicLink.clear();
@@ -617,7 +617,7 @@ private slots:
         QVERIFY2(link->fix.label.contains(u"copies"_s), qPrintable(link->fix.label));
     }
 
-    void roles_that_no_home_tells_are_named()
+    void undetectable_roles_are_reported()
     {
         const Homes homes(samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s));
         const auto imported = importHomes(homes.opened);
@@ -633,7 +633,7 @@ private slots:
         }
     }
 
-    void broken_xml_is_named_with_its_line()
+    void broken_xml_is_reported_with_its_line()
     {
         Homes homes(sevenNodes());
         homes.edit(kAnalyzer2, kCarbon, u"</Ports>"_s, u"</Prts>"_s);
@@ -642,7 +642,7 @@ private slots:
                       u"%1:%2:"_s.arg(homes.edited[kAnalyzer2]->describe(kCarbon)).arg(line));
     }
 
-    void a_password_that_breaks_its_file_is_not_shown()
+    void xml_error_does_not_show_the_password()
     {
         Homes homes(sevenNodes());
         homes.edit(kAnalyzer2, kMetrics, u"<password>[^<]*<"_s, u"<password>a&hunter2;b<"_s);

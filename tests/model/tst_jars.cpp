@@ -41,7 +41,7 @@ private slots:
         qputenv("XDG_DATA_HOME", m_folder->path().toLocal8Bit());
     }
 
-    void a_manifest_tells_more_than_a_name_data()
+    void manifest_takes_precedence_over_the_file_name_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QByteArray>("manifest");
@@ -63,7 +63,7 @@ private slots:
         QTest::newRow("Trilead") << u"trilead-ssh2-1.0.0-build217.jar"_s << kNoBundle
                                  << JarKind::Trilead << u"1.0.0"_s << false;
     }
-    void a_manifest_tells_more_than_a_name()
+    void manifest_takes_precedence_over_the_file_name()
     {
         QFETCH(const QString, name);
         QFETCH(const QByteArray, manifest);
@@ -74,7 +74,7 @@ private slots:
         QTEST(jar.isBundle, "isBundle");
     }
 
-    void a_jar_that_is_not_there_is_known_by_its_name()
+    void missing_jar_is_identified_by_its_file_name()
     {
         const JarSurvey jar = surveyJar(u"/nowhere/mysql-connector-j-8.0.33.jar"_s);
         QVERIFY(!jar.wasRead);
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(surveyJar({}), JarSurvey());
     }
 
-    void jars_are_found_where_they_lie()
+    void jars_are_found_in_the_usual_folders()
     {
         const QString beside =
             write(u"packs/mysql-connector-java-8.0.33.jar"_s, bundle("com.mysql.cj", "8.0.33"));
@@ -121,7 +121,7 @@ private slots:
         QCOMPARE(plan.deploymentSync.clientJars, (QStringList{kit, trilead}));
     }
 
-    void what_is_missing_is_named_with_its_version()
+    void fix_for_a_missing_jar_names_the_version()
     {
         QStringList fixes;
         for (const Issue &issue : issuesOf(samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s), {}))
@@ -131,7 +131,7 @@ private slots:
         QVERIFY2(text.contains(u"bundle --fetch-jars"_s), qPrintable(text));
     }
 
-    void the_public_svnkit_needs_all_its_parts()
+    void public_svnkit_needs_all_its_dependencies()
     {
         QStringList jars{u"/srv/svnkit-1.8.7.jar"_s, u"sqljet-1.1.10.jar"_s, kTrilead.name};
         QCOMPARE(namesOf(missingSvnJars(jars)).join(u' '),
@@ -141,7 +141,7 @@ private slots:
         QCOMPARE(missingSvnJars({u"svnkit-cli-1.8.9.jar"_s, kTrilead.name}).size(), 5);
     }
 
-    void jars_that_do_not_do_are_refused()
+    void unsuitable_jars_are_refused()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         plan.connection().driverJar = write(u"guava.jar"_s, bundle("com.google.guava", "19.0"));
@@ -160,7 +160,7 @@ private slots:
                                       u"sync.client-jars.no-bundle"_s}));
     }
 
-    void download_counts_only_with_its_checksum()
+    void download_is_accepted_only_with_the_right_checksum()
     {
         const auto restore = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_folder->path().toLocal8Bit());
@@ -188,7 +188,7 @@ private slots:
         QCOMPARE(said(), jarFolder() + u"/a-1.jar"_s);
     }
 
-    void downloads_complete_the_plan()
+    void downloaded_jars_complete_the_plan()
     {
         for (const DatabaseType &type : databaseTypes()) {
             ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
@@ -201,7 +201,7 @@ private slots:
         }
     }
 
-    void jar_that_is_not_there_is_told()
+    void missing_jar_is_reported_as_unreadable()
     {
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
         plan.connection().driverJar = u"/tmp/no-such-driver.jar"_s;

@@ -12,7 +12,7 @@ class TestRingKeys : public QObject {
     Q_OBJECT
 
 private slots:
-    void mysql_names_user_host_and_port_data()
+    void mysql_key_contains_user_host_and_port_data()
     {
         QTest::addColumn<QString>("user");
         QTest::addColumn<QString>("host");
@@ -29,7 +29,7 @@ private slots:
         QTest::newRow("no host") << u"das"_s << u""_s << 3306 << QString();
     }
 
-    void mysql_names_user_host_and_port()
+    void mysql_key_contains_user_host_and_port()
     {
         QFETCH(QString, user);
         QFETCH(QString, host);
@@ -41,7 +41,7 @@ private slots:
         QTEST(keyringKey(plan, kDatabasePasswordName), "key");
     }
 
-    void further_accounts_have_their_own()
+    void additional_users_have_their_own_keys()
     {
         ClusterPlan plan;
         plan.connection().host = u"db"_s;
@@ -64,7 +64,7 @@ private slots:
                               u"svn.password"_s}));
     }
 
-    void svn_names_user_and_repository_data()
+    void svn_key_contains_user_and_repository_data()
     {
         QTest::addColumn<QString>("user");
         QTest::addColumn<QString>("url");
@@ -82,7 +82,7 @@ private slots:
         QTest::newRow("no URL") << u"das"_s << u"h/r"_s << QString();
     }
 
-    void svn_names_user_and_repository()
+    void svn_key_contains_user_and_repository()
     {
         QFETCH(QString, user);
         QFETCH(QString, url);

@@ -42,7 +42,7 @@ class TestKeystore : public QObject {
 private slots:
     void initTestCase() { qputenv("TZ", "UTC"); }
 
-    void end_and_owner_are_read()
+    void certificate_expiry_and_owner_are_read()
     {
         const QByteArray stock =
             make(u"stock"_s, u"JKS"_s, u"CN=localhost, O=WSO2, L=Mountain View, ST=CA, C=US"_s);
@@ -57,14 +57,14 @@ private slots:
         QVERIFY(own && !own->isStock);
     }
 
-    void what_is_encrypted_tells_nothing()
+    void encrypted_keystore_yields_no_certificate()
     {
         const QByteArray store = make(u"p12"_s, u"PKCS12"_s, u"CN=localhost, O=WSO2"_s);
         QVERIFY(!store.isEmpty());
         QVERIFY(!serverCertificate(store, u"wso2carbon"_s));
     }
 
-    void broken_file_is_no_danger()
+    void damaged_keystore_does_not_crash()
     {
         const QByteArray store = make(u"cut"_s, u"JKS"_s, u"CN=localhost, O=WSO2"_s);
         for (qsizetype size = 0; size < store.size(); ++size) {

@@ -412,7 +412,7 @@ private slots:
                       u"x.xml:2: "_s + message);
     }
 
-    void each_is_recognised_data()
+    void each_known_error_is_recognised_data()
     {
         QTest::addColumn<int>("index");
         int index = 0;
@@ -421,7 +421,7 @@ private slots:
             ++index;
         }
     }
-    void each_is_recognised()
+    void each_known_error_is_recognised()
     {
         QFETCH(const int, index);
         const Sample &sample = kSamples[index];
@@ -435,7 +435,7 @@ private slots:
     }
 
     /// Also where kernel 4.4.2 writes a message of several lines as one (facts: logs, lines).
-    void each_is_recognised_in_one_line()
+    void each_known_error_is_recognised_when_logged_on_one_line()
     {
         for (const Sample &sample : kSamples) {
             QString message = QString::fromLatin1(sample.message);
@@ -449,7 +449,7 @@ private slots:
         }
     }
 
-    void every_row_has_samples_for_its_signs_and_says_what_to_do()
+    void every_known_error_has_samples_a_meaning_and_a_fix()
     {
         QSet<QString> ids;
         for (const KnownError &row : knownErrors()) {
@@ -510,7 +510,7 @@ private slots:
         QCOMPARE(factsOf(lineOf("ERROR", "a.B", message) + more).others.text(), text);
     }
 
-    void below_warn_only_a_row_with_a_class_counts()
+    void low_level_events_match_only_errors_that_name_a_logger_class()
     {
         QCOMPARE(factsOf(lineOf("INFO", "a.B", u"Address already in use"_s)).errors.size(), 0);
         QCOMPARE(factsOf(lineOf("INFO", "a.Master", u"Quorum is not satisfied"_s)).errors.size(),
@@ -518,7 +518,7 @@ private slots:
         QCOMPARE(factsOf(lineOf("WARN", "a.B", u"Ping failed to x"_s)).errors.size(), 0);
     }
 
-    void other_errors_are_counted_and_other_warnings_are_not()
+    void unknown_errors_are_counted_and_unknown_warnings_are_not()
     {
         const LogFacts facts =
             factsOf(lineOf("WARN", "a.B", u"w"_s) + lineOf("ERROR", "a.B", u"one"_s) +
@@ -528,7 +528,7 @@ private slots:
         QCOMPARE(facts.others.text(), u"two"_s);
     }
 
-    void the_same_error_is_one_with_its_first_line_and_last_text()
+    void repeated_error_is_merged_with_first_line_and_last_text()
     {
         const LogFacts facts =
             factsOf(lineOf("ERROR", kService, u"Error in activating analytics data service: a"_s) +
@@ -539,7 +539,7 @@ private slots:
         QVERIFY(facts.errors[0].text().endsWith(u": b"_s));
     }
 
-    void whether_a_password_was_used_is_quoted()
+    void using_password_hint_is_not_masked()
     {
         const QString text = u"Access denied for user 'a'@'b' (using password: YES)"_s;
         QCOMPARE(factsOf(lineOf("ERROR", "a.B", text)).errors.at(0).text(), text);

@@ -52,14 +52,14 @@ class TestLayering : public QObject {
     Q_OBJECT
 
 private slots:
-    void folders_use_only_those_before_them_data()
+    void folders_include_only_lower_layers_data()
     {
         QTest::addColumn<QString>("top");
         QTest::addColumn<QStringList>("order");
         QTest::newRow("model") << u"model"_s << kOrder;
         QTest::newRow("wizard") << u"wizard"_s << kWizardOrder;
     }
-    void folders_use_only_those_before_them()
+    void folders_include_only_lower_layers()
     {
         QFETCH(QString, top);
         QFETCH(QStringList, order);
@@ -78,7 +78,7 @@ private slots:
         }
     }
 
-    void only_the_wizard_knows_widgets()
+    void model_and_cli_include_no_gui_headers()
     {
         static const QRegularExpression gui(
             u"^(Q(Widget|Wizard|Dialog|Painter|Graphics|Icon|Pixmap|Image|Palette|Font|Color|"

@@ -34,7 +34,7 @@ private slots:
         QCOMPARE(diffOf(u"n"_s, changeOf("a\n", "a\n"), Passwords::Masked).unified, QString());
     }
 
-    void lines_are_named_and_counted()
+    void diff_lists_and_counts_the_changed_lines()
     {
         const FileDiff diff =
             diffOf(u"n"_s, changeOf("a\nb\nc\n", "a\nB\nc\nd\n"), Passwords::Masked);
@@ -45,7 +45,7 @@ private slots:
         QCOMPARE(diff.removed, 1);
     }
 
-    void patch_makes_the_new_file_of_the_diff_data()
+    void patch_applies_the_diff_to_give_the_new_file_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
@@ -73,7 +73,7 @@ private slots:
         QTest::newRow("from empty") << QByteArray("") << QByteArray("a\n");
     }
 
-    void patch_makes_the_new_file_of_the_diff()
+    void patch_applies_the_diff_to_give_the_new_file()
     {
         QFETCH(QByteArray, before);
         QFETCH(QByteArray, after);
@@ -105,7 +105,7 @@ private slots:
         QVERIFY(!diff.unified.contains(u"secret"_s));
     }
 
-    void line_within_a_password_is_masked_data()
+    void line_within_a_multiline_password_is_masked_data()
     {
         QTest::addColumn<QByteArray>("begin");
         QTest::addColumn<QByteArray>("end");
@@ -113,7 +113,7 @@ private slots:
         QTest::newRow("CDATA") << QByteArray("<password><![CDATA[") << QByteArray("]]></password>");
         QTest::newRow("comment") << QByteArray("<!-- password:") << QByteArray("-->");
     }
-    void line_within_a_password_is_masked()
+    void line_within_a_multiline_password_is_masked()
     {
         QFETCH(QByteArray, begin);
         QFETCH(QByteArray, end);
@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(diff.added, 1);
     }
 
-    void changes_of_the_node_before_are_shown_under_the_new_name()
+    void cached_diff_is_shown_under_the_new_node_name()
     {
         NodeDiffs diffs;
         const FileChange change = changeOf("a\nb\n", "a\nc\n");

@@ -52,7 +52,7 @@ private slots:
         m_before = outside();
     }
 
-    void apply_sh()
+    void scripts_do_not_follow_links_out_of_the_home()
     {
         for (const QString &script : {u"apply.sh"_s, u"apply.sh"_s, u"rollback.sh"_s}) {
             const test::ScriptRun run = m->run({u"dash"_s}, script);
@@ -60,7 +60,7 @@ private slots:
         }
     }
 
-    void das_setup_apply()
+    void apply_and_restore_do_not_follow_links_out_of_the_home()
     {
         const Result<QList<AppliedHome>> applied =
             applyToHomes({{m->node.id, m->home, m->changes.files}}, "{}");
@@ -72,7 +72,7 @@ private slots:
     }
 
     /// What a deployment writes into the home of a node.
-    void memory_of_the_cluster()
+    void cluster_history_is_not_written_through_links_out_of_the_home()
     {
         const QString program = u"import sys\n"
                                 "sys.dont_write_bytecode = True\n"

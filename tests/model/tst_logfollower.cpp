@@ -50,7 +50,7 @@ private slots:
         QVERIFY(m_folder->isValid());
     }
 
-    void file_that_comes_later_is_read()
+    void file_created_later_is_read()
     {
         LogFollower log(path());
         QVERIFY(!log.read());
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(log.facts()->run.place, Place({path(), 1}));
     }
 
-    void node_without_a_file_has_a_problem()
+    void node_without_a_log_file_reports_a_problem()
     {
         LogFollower log;
         QVERIFY(!log.read());
@@ -69,7 +69,7 @@ private slots:
         QVERIFY(!log.facts());
     }
 
-    void only_what_was_added_is_read()
+    void only_appended_data_is_read()
     {
         write(runStart() + domain(u"a"_s));
         LogFollower log(path());
@@ -87,13 +87,13 @@ private slots:
         QCOMPARE(log.facts()->domain.place.line, 3);
     }
 
-    void log_is_read_anew_where_it_is_another_one_data()
+    void replaced_or_truncated_log_is_read_from_the_start_data()
     {
         QTest::addColumn<QString>("action");
         for (const auto *action : {"emptied and shorter", "emptied and longer", "replaced"})
             QTest::newRow(action) << QString::fromLatin1(action);
     }
-    void log_is_read_anew_where_it_is_another_one()
+    void replaced_or_truncated_log_is_read_from_the_start()
     {
         QFETCH(const QString, action);
         write(runStart() + domain(u"a"_s));
@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(log.facts()->any.place.line, 1);
     }
 
-    void run_goes_on_in_the_file_after_midnight()
+    void run_continues_across_log_rotation()
     {
         write(runStart() + domain(u"a"_s));
         LogFollower log(path());
@@ -135,7 +135,7 @@ private slots:
         QCOMPARE(log.facts()->run.place.line, 1);
     }
 
-    void log_that_is_removed_is_none()
+    void removed_log_clears_the_facts()
     {
         write(runStart());
         LogFollower log(path());
@@ -150,7 +150,7 @@ private slots:
         QVERIFY(log.facts().has_value());
     }
 
-    void log_that_cannot_be_read_says_why()
+    void unreadable_log_reports_the_reason()
     {
         QVERIFY(QDir().mkpath(path()));
         LogFollower log(path());
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(!log.read());
     }
 
-    void pipe_is_not_waited_for()
+    void pipe_is_refused_without_blocking()
     {
         QCOMPARE(::mkfifo(qPrintable(path()), 0600), 0);
         LogFollower log(path());
@@ -168,7 +168,7 @@ private slots:
         QVERIFY2(problemOf(log).contains(u"pipe"_s), qPrintable(problemOf(log)));
     }
 
-    void reading_stops_after_a_piece()
+    void reading_can_be_cancelled_between_chunks()
     {
         write(runStart() + QByteArray(8 * 1024 * 1024, 'x') + '\n');
         LogFollower log(path());

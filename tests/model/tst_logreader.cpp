@@ -44,7 +44,7 @@ class TestLogReader : public QObject {
     Q_OBJECT
 
 private slots:
-    void first_line_is_read_into_its_parts()
+    void event_line_is_parsed_into_its_fields()
     {
         const QList<LogEvent> events = eventsOf(logLine(kTime, u"WARN"_s, u"a.b.C"_s, u"text"_s));
         QCOMPARE(events.size(), 1);
@@ -56,7 +56,7 @@ private slots:
     }
 
     /// The expression that stands with the facts, over whole lines (facts: logs, lines).
-    void parts_are_those_of_the_products_pattern_data()
+    void parser_agrees_with_the_log_pattern_of_the_product_data()
     {
         QTest::addColumn<QByteArray>("line");
         QTest::newRow("plain") << logLine(kTime, u"INFO"_s, u"a.B"_s, u"text"_s);
@@ -85,7 +85,7 @@ private slots:
         QTest::newRow("indented") << QByteArray(
             " TID: [-1] [] [2016-09-21 11:15:25,984] INFO {a.B} - t\n");
     }
-    void parts_are_those_of_the_products_pattern()
+    void parser_agrees_with_the_log_pattern_of_the_product()
     {
         QFETCH(const QByteArray, line);
         static const QRegularExpression pattern(
@@ -103,7 +103,7 @@ private slots:
     }
 
     /// What the console of a container shows is read as the file is.
-    void console_is_read_as_the_file_data()
+    void console_output_gives_the_same_events_as_the_file_data()
     {
         QTest::addColumn<QByteArray>("prefix");
         QTest::addColumn<QByteArray>("server");
@@ -122,7 +122,7 @@ private slots:
         QTest::newRow("kubectl --prefix --timestamps")
             << QByteArray("[pod/das-0/das] 2026-03-02T10:00:00.123456789Z ") << QByteArray("  ");
     }
-    void console_is_read_as_the_file()
+    void console_output_gives_the_same_events_as_the_file()
     {
         QFETCH(const QByteArray, prefix);
         QFETCH(const QByteArray, server);
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(eventsOf(prefixed)[0].time, kTime);
     }
 
-    void lines_below_belong_to_the_event_above()
+    void continuation_lines_belong_to_the_previous_event()
     {
         const QByteArray log = "left over from before\n" +
                                logLine(kTime, u"ERROR"_s, u"a.B"_s, u"broken"_s) +
@@ -155,7 +155,7 @@ private slots:
         QCOMPARE(events[1].place.line, 8);
     }
 
-    void line_breaks_of_windows_are_none_of_the_text()
+    void windows_line_endings_are_stripped()
     {
         QByteArray log = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"one"_s) + "below\n" +
                          logLine(kOther, u"INFO"_s, u"a.B"_s, u"two"_s);
@@ -169,7 +169,7 @@ private slots:
         QCOMPARE(eventsOf("\xEF\xBB\xBF" + logLine(kTime, u"INFO"_s, u"a.B"_s, u"x"_s)).size(), 1);
     }
 
-    void pieces_of_any_size_give_the_same_events()
+    void chunks_of_any_size_give_the_same_events()
     {
         const QByteArray log = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"ä"_s) + "one\r\ntwo\n" +
                                logLine(kOther, u"INFO"_s, u"c.D"_s, u"y"_s);
@@ -179,7 +179,7 @@ private slots:
             QCOMPARE(textsOf(eventsOf(log, piece)), whole);
     }
 
-    void last_line_counts_only_when_it_is_whole()
+    void last_line_is_used_only_when_complete()
     {
         const QByteArray log = logLine(kTime, u"INFO"_s, u"a.B"_s, u"first"_s) +
                                logLine(kOther, u"INFO"_s, u"a.B"_s, u"second"_s);
@@ -188,7 +188,7 @@ private slots:
             QCOMPARE(eventsOf(log.chopped(cut)).size(), 1);
     }
 
-    void events_end_with_their_file()
+    void events_do_not_span_files()
     {
         QStringList messages;
         const auto take = [&](const LogEvent &event) {
@@ -203,7 +203,7 @@ private slots:
         QCOMPARE(reader.pending().at(0).place, (Place{u"new"_s, 2}));
     }
 
-    void garbage_is_no_event_data()
+    void garbage_yields_no_event_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QByteArray noise;
@@ -217,7 +217,7 @@ private slots:
             << "TID: [-1] [] [2016-09-21 11:15:25,984] " + QByteArray("INFO {").repeated(50'000);
         QTest::newRow("nothing") << QByteArray();
     }
-    void garbage_is_no_event()
+    void garbage_yields_no_event()
     {
         QFETCH(const QByteArray, bytes);
         QCOMPARE(eventsOf(bytes).size(), 0);
@@ -227,7 +227,7 @@ private slots:
         QCOMPARE(events[0].message, u"x"_s);
     }
 
-    void long_lines_and_events_are_kept_in_part()
+    void long_lines_and_events_are_truncated()
     {
         const QByteArray head = logLine(kTime, u"ERROR"_s, u"a.B"_s, u"x"_s);
         const QList<LogEvent> events =

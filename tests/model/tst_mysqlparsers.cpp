@@ -26,7 +26,7 @@ class TestMysqlParsers : public QObject {
     Q_OBJECT
 
 private slots:
-    void versions_are_read_data()
+    void versions_are_parsed_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
@@ -39,13 +39,13 @@ private slots:
         QTest::newRow("MySQL 5.5.5 itself") << u"5.5.5"_s << u"MySQL 5.5.5"_s;
         QTest::newRow("nonsense") << u"hello"_s << u"MySQL 0.0.0"_s;
     }
-    void versions_are_read()
+    void versions_are_parsed()
     {
         QFETCH(const QString, text);
         QTEST(mySqlVersion(text).text(), "expected");
     }
 
-    void a_greeting_is_read()
+    void greeting_is_parsed()
     {
         const Result<MySqlGreeting> read =
             parseGreeting(greeting("8.0.36", true, "caching_sha2_password"));
@@ -57,7 +57,7 @@ private slots:
         QVERIFY(!parseGreeting(greeting("8.0.36", false, "x"))->offersTls);
     }
 
-    void a_refusal_is_read()
+    void connection_refusal_is_parsed()
     {
         const Result<MySqlGreeting> read =
             parseGreeting("\xff\x69\x04Host '10.0.0.9' is blocked"_ba);
@@ -68,7 +68,7 @@ private slots:
                  u"Too many connections"_s);
     }
 
-    void every_cut_and_every_other_byte_is_survived()
+    void truncated_or_corrupted_greeting_does_not_crash()
     {
         const QByteArray whole = greeting("8.0.36", true, "caching_sha2_password");
         for (qsizetype size = 0; size < whole.size(); ++size) {
@@ -99,7 +99,7 @@ private slots:
         QTEST(greetingLength(header), "length");
     }
 
-    void grants_are_counted_as_the_server_does_data()
+    void grants_are_evaluated_like_the_server_does_data()
     {
         QTest::addColumn<QStringList>("lines");
         QTest::addColumn<QString>("database");
@@ -166,7 +166,7 @@ private slots:
             << QStringList{u"GRANT"_s, u"GRANT ALL ON"_s, u"GRANT ALL ON `"_s, u"ON ON ON"_s}
             << u"regdb"_s << all;
     }
-    void grants_are_counted_as_the_server_does()
+    void grants_are_evaluated_like_the_server_does()
     {
         QFETCH(const QStringList, lines);
         QFETCH(const QString, database);
@@ -175,7 +175,7 @@ private slots:
               "missing");
     }
 
-    void names_of_grants_follow_the_settings_of_the_server()
+    void grant_matching_follows_case_and_wildcard_settings()
     {
         QVERIFY(grantCovers(u"RegDb"_s, u"regdb"_s, {true, false}));
         QVERIFY(!grantCovers(u"das%"_s, u"das1"_s, {false, true}));
@@ -186,7 +186,7 @@ private slots:
         QVERIFY(!grantCovers(u"_"_s, QString(), {}));
     }
 
-    void url_options_tell_about_encryption_data()
+    void url_parameters_determine_the_tls_mode_data()
     {
         QTest::addColumn<QString>("options");
         QTest::addColumn<int>("use");
@@ -208,7 +208,7 @@ private slots:
         QTest::newRow("mode required") << u"sslMode=REQUIRED"_s << always << false;
         QTest::newRow("mode verified") << u"sslMode=VERIFY_CA"_s << always << true;
     }
-    void url_options_tell_about_encryption()
+    void url_parameters_determine_the_tls_mode()
     {
         QFETCH(const QString, options);
         const TlsMode tlsMode = mySqlTlsMode(options);
@@ -216,7 +216,7 @@ private slots:
         QTEST(tlsMode.checksCertificate, "checks");
     }
 
-    void each_error_code_has_words_and_a_hint_data()
+    void each_error_code_has_a_summary_and_a_hint_data()
     {
         QTest::addColumn<unsigned>("code");
         QTest::addColumn<QString>("summary");
@@ -244,7 +244,7 @@ private slots:
         row(5010, "is not secure", "mysql_native_password");
         row(7777, "Response of", "error 7777");
     }
-    void each_error_code_has_words_and_a_hint()
+    void each_error_code_has_a_summary_and_a_hint()
     {
         QFETCH(const unsigned, code);
         QFETCH(const QString, summary);

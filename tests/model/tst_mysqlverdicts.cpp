@@ -103,7 +103,7 @@ private slots:
         QVERIFY(verdict.status == kPassed || !verdict.hint.isEmpty());
     }
 
-    void names_are_kept_in_every_language_data()
+    void character_set_passes_with_a_hint_for_non_latin_names_data()
     {
         QTest::addColumn<QString>("characterSet");
         QTest::addColumn<QString>("options");
@@ -114,7 +114,7 @@ private slots:
         QTest::newRow("utf8, and a connection in the server's latin1")
             << u"utf8"_s << u"useSSL=false"_s << u"characterEncoding=UTF-8"_s;
     }
-    void names_are_kept_in_every_language()
+    void character_set_passes_with_a_hint_for_non_latin_names()
     {
         QFETCH(const QString, characterSet);
         QFETCH(const QString, options);
@@ -129,7 +129,7 @@ private slots:
                  qPrintable(verdict.hint));
     }
 
-    void a_script_that_broke_off_is_told()
+    void partly_created_tables_are_reported()
     {
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         MySqlServer server = serverOf(input, u"8.0.36"_s, kMySql8);
@@ -140,14 +140,14 @@ private slots:
         QVERIFY2(verdict.hint.contains(u"Drop regdb"_s), qPrintable(verdict.hint));
     }
 
-    void the_file_system_of_3_0_0_takes_three_bytes_a_character_data()
+    void das_3_0_0_fails_with_a_utf8mb4_event_store_data()
     {
         QTest::addColumn<QString>("characterSet");
         QTest::addColumn<ProbeStatus>("status");
         QTest::newRow("utf8") << u"utf8"_s << kPassed;
         QTest::newRow("utf8mb4") << u"utf8mb4"_s << kFailed;
     }
-    void the_file_system_of_3_0_0_takes_three_bytes_a_character()
+    void das_3_0_0_fails_with_a_utf8mb4_event_store()
     {
         QFETCH(const QString, characterSet);
         const ProbeInput input = inputOf(u"wso2das-3.0.0"_s, EventStoreKind::Database);
@@ -159,7 +159,7 @@ private slots:
         QCOMPARE(verdict.summary.contains(u"1071"_s), verdict.status == kFailed);
     }
 
-    void settings_that_hurt_are_named_data()
+    void harmful_server_settings_are_reported_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Variables>("variables");
@@ -201,7 +201,7 @@ private slots:
         QTest::newRow("read-only for all") << das310 << Variables{{u"super_read_only"_s, u"ON"_s}}
                                            << kFailed << u"read-only"_s << u"primary server"_s;
     }
-    void settings_that_hurt_are_named()
+    void harmful_server_settings_are_reported()
     {
         QFETCH(const QString, product);
         QFETCH(const Variables, variables);
@@ -215,7 +215,7 @@ private slots:
         QVERIFY2(verdict.hint.contains(hint), qPrintable(verdict.hint));
     }
 
-    void who_makes_the_tables_is_told_for_each_database()
+    void table_script_is_reported_for_each_database()
     {
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         const QJsonValue tables =
@@ -225,7 +225,7 @@ private slots:
         QCOMPARE(tables[u"analytics_processed_data_store"_s].toString(), u"server"_s);
     }
 
-    void a_clock_that_is_off_is_named_data()
+    void clock_difference_is_reported_data()
     {
         QTest::addColumn<qint64>("ahead");
         QTest::addColumn<QString>("words");
@@ -233,7 +233,7 @@ private slots:
         QTest::newRow("ahead") << qint64(90) << u"90 s ahead of this computer's"_s;
         QTest::newRow("behind") << qint64(-90) << u"90 s behind this computer's"_s;
     }
-    void a_clock_that_is_off_is_named()
+    void clock_difference_is_reported()
     {
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         MySqlServer server = serverOf(input, u"5.6.51"_s, kMySql56);
@@ -244,7 +244,7 @@ private slots:
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
     }
 
-    void connections_are_counted_data()
+    void connection_limit_is_compared_with_the_needed_connections_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<EventStoreKind>("kind");
@@ -265,7 +265,7 @@ private slots:
         QTest::newRow("one too few")
             << das310 << EventStoreKind::HBase << 1760 << kWarned << 1750 << 1800;
     }
-    void connections_are_counted()
+    void connection_limit_is_compared_with_the_needed_connections()
     {
         QFETCH(const QString, product);
         QFETCH(const EventStoreKind, kind);
@@ -284,7 +284,7 @@ private slots:
 
     /// What each Connector/J did with each server (5.1.38 to 26.10.0; MySQL 5.7.22 to 9.7.4,
     /// MariaDB 10.11 to 11.8), by what the server says of itself.
-    void the_driver_fits_the_server_data()
+    void driver_is_checked_against_the_server_version_data()
     {
         QTest::addColumn<QString>("greeting");
         QTest::addColumn<QString>("tlsVersions");
@@ -335,7 +335,7 @@ private slots:
         row("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, new12, old, off, kPassed);
         row("MariaDB 11, told nothing, 5.1.46", u"11.8.9-MariaDB"_s, new12, middle, {}, kPassed);
     }
-    void the_driver_fits_the_server()
+    void driver_is_checked_against_the_server_version()
     {
         QFETCH(const QString, greeting);
         QFETCH(const QString, tlsVersions);
@@ -361,7 +361,7 @@ private slots:
         QCOMPARE(verdict.hint.isEmpty(), verdict.status == kPassed);
     }
 
-    void a_driver_without_the_class_fails_data()
+    void driver_jar_without_the_driver_class_fails_data()
     {
         QTest::addColumn<QString>("driverClass");
         QTest::addColumn<QString>("jar");
@@ -388,7 +388,7 @@ private slots:
         QTest::newRow("one for Java 17")
             << maria << u"mariadb-java-client-4.0.0.jar"_s << both << u"is not supported"_s;
     }
-    void a_driver_without_the_class_fails()
+    void driver_jar_without_the_driver_class_fails()
     {
         QFETCH(const QString, driverClass);
         QFETCH(const QString, jar);
@@ -404,7 +404,7 @@ private slots:
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
     }
 
-    void a_hidden_name_of_other_case_is_pointed_out()
+    void database_name_differing_only_in_case_is_pointed_out()
     {
         const ProbeInput input = inputOf(u"wso2das-3.1.0"_s);
         MySqlServer server = serverOf(input, u"8.0.36"_s, kMySql8);

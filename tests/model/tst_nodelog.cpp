@@ -71,7 +71,7 @@ private slots:
         QVERIFY(m_folder->isValid());
     }
 
-    void lines_become_facts_data()
+    void log_lines_are_parsed_into_facts_data()
     {
         using Member = LogFact LogFacts::*;
         QTest::addColumn<QByteArray>("log");
@@ -147,7 +147,7 @@ private slots:
         QTest::newRow("another class says the same")
             << info(u"a.Other"_s, u"Cluster domain: a.b"_s) << &LogFacts::domain << QString();
     }
-    void lines_become_facts()
+    void log_lines_are_parsed_into_facts()
     {
         using Member = LogFact LogFacts::*;
         QFETCH(const QByteArray, log);
@@ -156,7 +156,7 @@ private slots:
         QCOMPARE((factsOf(log).*fact).value, value);
     }
 
-    void stores_are_up_in_the_words_of_each_version()
+    void store_startup_is_recognised_in_each_version()
     {
         for (const QString &text :
              {u"Data purging is enabled in this node"_s, u"Data purging is disabled in this node"_s,
@@ -164,7 +164,7 @@ private slots:
             QVERIFY(factsOf(info(u"a.AnalyticsDataServiceImpl"_s, text)).storesUp.isKnown());
     }
 
-    void members_are_known_by_address_and_by_name()
+    void members_are_recorded_with_address_and_name()
     {
         const LogFacts facts =
             factsOf(info(kWka, u"Member joined [id-1]: /10.0.0.5:4000"_s) +
@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(facts.members[u"10.0.0.6:4001"_s].id, u"id-2"_s);
     }
 
-    void leader_that_left_is_no_leader()
+    void leader_is_cleared_when_it_leaves()
     {
         const QByteArray leader = info(
             kGroups, u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This "
@@ -193,7 +193,7 @@ private slots:
                     .groupLeader.isKnown());
     }
 
-    void tasks_wait_until_all_are_activated()
+    void task_waits_until_all_its_servers_are_activated()
     {
         const QByteArray waiting =
             info(kTasks, u"Waiting for 2 [ANALYTICS_SPARK] task executor nodes..."_s) +
@@ -235,7 +235,7 @@ private slots:
     }
 
     /// Most events are never decoded.
-    void what_is_left_out_tells_nothing()
+    void skipped_events_do_not_affect_the_facts()
     {
         QDirIterator logs(test::testFolder() + u"/data/logs"_s, {u"*.log"_s}, QDir::Files,
                           QDirIterator::Subdirectories);
@@ -254,7 +254,7 @@ private slots:
         }
     }
 
-    void address_that_is_cut_off_is_none()
+    void truncated_member_address_is_ignored()
     {
         const QByteArray joined = info(kWka, u"Member joined [id-1]: /10.0.0.5:4000"_s);
         for (qsizetype size = 1; size < joined.size() - 1; ++size)
@@ -278,7 +278,7 @@ private slots:
         QCOMPARE(logFilesOf(file(u"none/wso2carbon.log"_s)), QStringList());
     }
 
-    void run_that_began_before_midnight_is_read_whole()
+    void run_spanning_rotated_files_is_read_completely()
     {
         write(u"wso2carbon.log.2016-09-19"_s, runStart() + error(u"old"_s));
         write(u"wso2carbon.log.2016-09-20"_s, runStart() + started(3));
@@ -293,7 +293,7 @@ private slots:
         QCOMPARE(facts->others.count, 0);
     }
 
-    void files_before_the_run_are_not_needed()
+    void files_before_the_last_run_are_not_opened()
     {
         QVERIFY(QDir(m_folder->path()).mkdir(u"folder"_s));
         write(u"wso2carbon.log"_s, runStart() + started(3));
@@ -302,7 +302,7 @@ private slots:
         QVERIFY_ERROR(readLog({file(u"folder"_s), file(u"wso2carbon.log"_s)}), file(u"folder"_s));
     }
 
-    void file_that_is_not_there_is_an_error_with_its_name()
+    void error_names_the_missing_file()
     {
         QVERIFY_ERROR(readLog({file(u"none.log"_s)}), file(u"none.log"_s));
     }

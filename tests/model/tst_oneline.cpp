@@ -25,7 +25,7 @@ class TestOneLine : public QObject {
     Q_OBJECT
 
 private slots:
-    void nothing_of_a_line_is_left_for_the_terminal_to_obey()
+    void control_characters_are_replaced_in_a_line()
     {
         const QString line = oneLine(u"x\r\ny\t"_s + kTricks);
         QVERIFY(isPlain(line));
@@ -34,7 +34,7 @@ private slots:
         QCOMPARE(line.size(), kTricks.size() + 5);
     }
 
-    void what_only_looks_strange_is_kept()
+    void harmless_unicode_is_kept()
     {
         const QString text = u"e\u0301 \u05d0\u05d1 \U0001F600 \u200d \u00a0 <b>&\\"_s;
         QCOMPARE(oneLine(text), text);
@@ -42,13 +42,13 @@ private slots:
         QCOMPARE(plainJson(text.toUtf8()), text.toUtf8());
     }
 
-    void lines_keep_their_ends_and_tabs()
+    void multiline_text_keeps_line_breaks_and_tabs()
     {
         QCOMPARE(plainLines(u"a\tb\r\nc\rd\n"_s), u"a\tb\r\nc\ufffdd\n"_s);
         QVERIFY(isPlain(plainLines(kTricks)));
     }
 
-    void json_says_the_same_and_is_plain()
+    void json_is_escaped_without_changing_its_values()
     {
         const QJsonObject object{{u"key\u202e"_s, kTricks}, {u"list"_s, QJsonArray{kTricks, 1.5}}};
         const QByteArray plain = plainJson(QJsonDocument(object).toJson());

@@ -46,7 +46,7 @@ class TestPackProduct : public QObject {
     Q_OBJECT
 
 private slots:
-    void long_version_file_is_told_in_short()
+    void long_version_file_is_shortened_in_the_message()
     {
         for (const QByteArray &bytes : {QByteArray(1'000'000, '\n'), QByteArray(1'000'000, 'x')}) {
             const auto pack = recognisePack(FakePack(bytes, {}));
@@ -71,7 +71,7 @@ private slots:
         }
     }
 
-    void what_is_not_supported_is_named_with_the_reason_data()
+    void unsupported_pack_is_reported_with_the_reason_data()
     {
         QTest::addColumn<QByteArray>("version");
         QTest::addColumn<QString>("configuration");
@@ -102,7 +102,7 @@ private slots:
         row("pack without the analytics server", "WSO2 Data Analytics Server v3.0.0",
             u"repository/conf/carbon.xml is missing"_s, {});
     }
-    void what_is_not_supported_is_named_with_the_reason()
+    void unsupported_pack_is_reported_with_the_reason()
     {
         QFETCH(QByteArray, version);
         QFETCH(QString, configuration);
@@ -115,7 +115,7 @@ private slots:
     }
 
     /// Packs were released whose version line still holds what the build was to fill in.
-    void pack_without_its_version_is_known_by_other_marks_data()
+    void pack_without_a_version_is_recognised_by_other_files_data()
     {
         QTest::addColumn<QString>("tree"); // of the pack
         QTest::addColumn<QStringList>("files");
@@ -150,7 +150,7 @@ private slots:
         QTest::newRow("unknown kernel")
             << u"wso2das-3.0.0"_s << QStringList{kernel + u"4.5.0"_s} << QString() << QString();
     }
-    void pack_without_its_version_is_known_by_other_marks()
+    void pack_without_a_version_is_recognised_by_other_files()
     {
         QFETCH(const QString, tree);
         QFETCH(const QStringList, files);
@@ -175,7 +175,7 @@ private slots:
         QCOMPARE(recognised->reason.isEmpty(), recognised->profile != nullptr);
     }
 
-    void analytics_folder_of_an_integrator_is_sent_to_the_pack_above()
+    void analytics_subfolder_is_refused_with_a_hint_to_the_top_folder()
     {
         const QTemporaryDir folder;
         test::StandInPack pack(u"wso2ei-6.3.0"_s);

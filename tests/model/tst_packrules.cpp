@@ -82,28 +82,28 @@ class TestPackRules : public QObject {
     Q_OBJECT
 
 private slots:
-    void aStockPackHasNothingToTell_data();
-    void aStockPackHasNothingToTell();
-    void tracesAreFound_data();
-    void tracesAreFound();
-    void aConfiguredFileIsNoticed_data();
-    void aConfiguredFileIsNoticed();
-    void copiesOfDataSourcesAreFound_data();
-    void copiesOfDataSourcesAreFound();
-    void aProcessIsRunningOrNot();
-    void jarsAreLookedForWhereTheVersionWantsThem();
-    void whatIsNoPackSaysWhy();
-    void aIssueForEachTrace_data();
-    void aIssueForEachTrace();
+    void original_pack_has_a_clean_survey_data();
+    void original_pack_has_a_clean_survey();
+    void traces_of_earlier_use_are_found_data();
+    void traces_of_earlier_use_are_found();
+    void configured_files_are_detected_data();
+    void configured_files_are_detected();
+    void copies_of_datasource_files_are_found_data();
+    void copies_of_datasource_files_are_found();
+    void pid_file_is_matched_to_a_running_server();
+    void jars_are_looked_for_in_the_folders_of_each_version();
+    void unusable_pack_reports_the_reason();
+    void each_trace_of_earlier_use_gives_an_issue_data();
+    void each_trace_of_earlier_use_gives_an_issue();
     void expired_certificate_is_renewed_with_the_same_key();
-    void everyPackRuleHasARow();
-    void packsThatHaveTheJarsTakeTheHintsAway();
+    void every_pack_rule_has_a_test_row();
+    void jars_in_the_pack_remove_the_missing_jar_hints();
 
 private:
     QSet<QString> m_covered;
 };
 
-void TestPackRules::aStockPackHasNothingToTell_data()
+void TestPackRules::original_pack_has_a_clean_survey_data()
 {
     QTest::addColumn<QString>("tree"); // empty: the sample pack
     QTest::newRow("sample pack") << QString();
@@ -112,7 +112,7 @@ void TestPackRules::aStockPackHasNothingToTell_data()
             QTest::newRow(qPrintable(tree)) << tree;
 }
 
-void TestPackRules::aStockPackHasNothingToTell()
+void TestPackRules::original_pack_has_a_clean_survey()
 {
     QFETCH(QString, tree);
     PackSurvey survey;
@@ -130,7 +130,7 @@ void TestPackRules::aStockPackHasNothingToTell()
     QVERIFY(survey == clean);
 }
 
-void TestPackRules::tracesAreFound_data()
+void TestPackRules::traces_of_earlier_use_are_found_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<QString>("file");
@@ -157,7 +157,7 @@ void TestPackRules::tracesAreFound_data()
     QTest::newRow("bundle") << kNewest << u"das-setup/manifest.json"_s << u"bundle"_s;
 }
 
-void TestPackRules::tracesAreFound()
+void TestPackRules::traces_of_earlier_use_are_found()
 {
     QFETCH(QString, product);
     QFETCH(QString, file);
@@ -169,7 +169,7 @@ void TestPackRules::tracesAreFound()
     QCOMPARE(survey.holdsBundle, found == u"bundle"_s);
 }
 
-void TestPackRules::aConfiguredFileIsNoticed_data()
+void TestPackRules::configured_files_are_detected_data()
 {
     QTest::addColumn<QString>("tree");
     QTest::newRow("sample pack") << QString();
@@ -179,7 +179,7 @@ void TestPackRules::aConfiguredFileIsNoticed_data()
 }
 
 /// What the program itself writes is what it has to notice later.
-void TestPackRules::aConfiguredFileIsNoticed()
+void TestPackRules::configured_files_are_detected()
 {
     QFETCH(QString, tree);
     const ProductProfile &profile = *profileById(tree.isEmpty() ? kSamplePackProduct : tree);
@@ -215,7 +215,7 @@ void TestPackRules::aConfiguredFileIsNoticed()
     QCOMPARE(noticed, expected);
 }
 
-void TestPackRules::copiesOfDataSourcesAreFound_data()
+void TestPackRules::copies_of_datasource_files_are_found_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QByteArray>("content"); // null: that of master-datasources.xml
@@ -236,7 +236,7 @@ void TestPackRules::copiesOfDataSourcesAreFound_data()
         << Copies{};
 }
 
-void TestPackRules::copiesOfDataSourcesAreFound()
+void TestPackRules::copies_of_datasource_files_are_found()
 {
     QFETCH(QString, name);
     QFETCH(QByteArray, content);
@@ -247,7 +247,7 @@ void TestPackRules::copiesOfDataSourcesAreFound()
     QVERIFY(FakePack({{folder + name, content}}).survey(u"wso2das-3.0.0"_s).copies == copies);
 }
 
-void TestPackRules::aProcessIsRunningOrNot()
+void TestPackRules::pid_file_is_matched_to_a_running_server()
 {
     const auto survey = [](const QByteArray &pid) {
         return FakePack({{u"wso2carbon.pid"_s, pid}}).survey(kNewest);
@@ -271,7 +271,7 @@ void TestPackRules::aProcessIsRunningOrNot()
     }
 }
 
-void TestPackRules::jarsAreLookedForWhereTheVersionWantsThem()
+void TestPackRules::jars_are_looked_for_in_the_folders_of_each_version()
 {
     for (const ProductProfile &profile : builtInProfiles()) {
         const QString driver = u"/mysql-connector-java-5.1.49-bin.jar"_s;
@@ -293,7 +293,7 @@ void TestPackRules::jarsAreLookedForWhereTheVersionWantsThem()
     }
 }
 
-void TestPackRules::whatIsNoPackSaysWhy()
+void TestPackRules::unusable_pack_reports_the_reason()
 {
     const QTemporaryDir folder;
     QVERIFY(!surveyPackAt({}, {}));
@@ -310,7 +310,7 @@ void TestPackRules::whatIsNoPackSaysWhy()
     QCOMPARE(surveyHomes({folder.path(), folder.path()}, {}).size(), 1);
 }
 
-void TestPackRules::aIssueForEachTrace_data()
+void TestPackRules::each_trace_of_earlier_use_gives_an_issue_data()
 {
     QTest::addColumn<QStringList>("lines");
     QTest::addColumn<QString>("text"); // part of the first message
@@ -486,7 +486,7 @@ void TestPackRules::aIssueForEachTrace_data()
         });
 }
 
-void TestPackRules::aIssueForEachTrace()
+void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
 {
     QFETCH(QStringList, lines);
     QFETCH(QString, text);
@@ -526,15 +526,15 @@ void TestPackRules::expired_certificate_is_renewed_with_the_same_key()
     QVERIFY2(issue->fix.label.contains("with the same key"_L1), qPrintable(issue->fix.label));
 }
 
-void TestPackRules::everyPackRuleHasARow()
+void TestPackRules::every_pack_rule_has_a_test_row()
 {
     if (m_covered.isEmpty())
-        QSKIP("needs the rows of aFindingForEachTrace");
+        QSKIP("needs the rows of each_trace_of_earlier_use_gives_an_issue");
     for (const QString &id : ruleIds())
         QVERIFY2(!isPackRule(id) || m_covered.contains(id), qPrintable(id + u" has no row"_s));
 }
 
-void TestPackRules::packsThatHaveTheJarsTakeTheHintsAway()
+void TestPackRules::jars_in_the_pack_remove_the_missing_jar_hints()
 {
     const QStringList hints{u"hint mysql.driver-jar.missing connections/main/driverJar"_s,
                             u"hint sync.client-jars.missing deploymentSync/clientJars"_s};

@@ -71,7 +71,7 @@ private slots:
         QCOMPARE((*pack)->fileNames(u"missing"_s), QStringList());
     }
 
-    void missing_file_is_no_error()
+    void missing_file_is_not_an_error()
     {
         const QTemporaryDir folder;
         put(folder.filePath(kVersion), "v");
@@ -82,7 +82,7 @@ private slots:
         QVERIFY(!read->has_value());
     }
 
-    void folder_above_the_unpacked_one_is_entered()
+    void parent_of_the_unpacked_folder_is_accepted()
     {
         const QTemporaryDir folder;
         put(folder.filePath(u"wso2das-3.0.0/bin/version.txt"_s), "v");
@@ -92,7 +92,7 @@ private slots:
         QVERIFY((*pack)->describe(kVersion).endsWith(u"/wso2das-3.0.0/bin/version.txt"_s));
     }
 
-    void what_is_no_pack_is_refused_data()
+    void path_that_is_not_a_pack_is_refused_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("part");
@@ -104,7 +104,7 @@ private slots:
         QTest::newRow("not a zip") << u"text"_s << u"cannot be opened as a zip"_s;
         QTest::newRow("zip of something else") << u"other.zip"_s << u"bin/version.txt is missing"_s;
     }
-    void what_is_no_pack_is_refused()
+    void path_that_is_not_a_pack_is_refused()
     {
         QFETCH(QString, path);
         QFETCH(QString, part);
@@ -138,7 +138,7 @@ private slots:
         QVERIFY_ERROR((*pack)->read(u"bin/../../x"_s), u"is outside the product pack"_s);
     }
 
-    void what_is_no_file_is_refused()
+    void reading_a_pipe_or_folder_is_refused()
     {
         const QTemporaryDir folder;
         put(folder.filePath(kVersion), "v");
@@ -186,7 +186,7 @@ private slots:
         QVERIFY_OK((*pack)->read(kVersion));
     }
 
-    void hostile_names_refuse_the_zip_data()
+    void zip_with_names_outside_its_folder_is_refused_data()
     {
         QTest::addColumn<QString>("name");
         QTest::newRow("climbs out") << u"pack/../../etc/passwd"_s;
@@ -198,7 +198,7 @@ private slots:
         QTest::newRow("empty part") << u"pack//x"_s;
         QTest::newRow("line break") << u"pack/a\\nb"_s;
     }
-    void hostile_names_refuse_the_zip()
+    void zip_with_names_outside_its_folder_is_refused()
     {
         QFETCH(QString, name);
         const QTemporaryDir folder;
@@ -206,7 +206,7 @@ private slots:
         QVERIFY_ERROR(openPack(folder.filePath(u"p.zip"_s)), u"is outside the zip's folder"_s);
     }
 
-    void entry_that_stands_twice_refuses_the_zip()
+    void zip_with_a_duplicate_entry_is_refused()
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s), kMarker + kMarker);
@@ -214,7 +214,7 @@ private slots:
     }
 
     /// As with 42.zip's successors: each entry of the directory leads to the same bytes.
-    void entries_that_share_their_bytes_refuse_the_zip()
+    void zip_with_overlapping_entries_is_refused()
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
@@ -227,7 +227,7 @@ private slots:
                       u"is damaged; download the pack again"_s);
     }
 
-    void name_that_is_a_file_and_a_folder_refuses_the_zip_data()
+    void zip_with_a_file_and_folder_of_the_same_name_is_refused_data()
     {
         QTest::addColumn<QString>("lines");
         QTest::newRow("link")
@@ -236,7 +236,7 @@ private slots:
         QTest::newRow("file") << u"z.writestr(entry('pack/bin'), '')"_s;
         QTest::newRow("top folder") << u"z.writestr(entry('pack'), '')"_s;
     }
-    void name_that_is_a_file_and_a_folder_refuses_the_zip()
+    void zip_with_a_file_and_folder_of_the_same_name_is_refused()
     {
         QFETCH(QString, lines);
         const QTemporaryDir folder;
@@ -267,7 +267,7 @@ private slots:
         QVERIFY_ERROR((*pack)->read(kVersion), u"is encrypted"_s);
     }
 
-    void entry_that_unpacks_to_too_much_is_refused()
+    void oversized_entry_is_refused()
     {
         const QTemporaryDir folder;
         makeZip(folder.filePath(u"p.zip"_s),
@@ -277,14 +277,14 @@ private slots:
         QVERIFY_ERROR((*pack)->read(u"bomb"_s), u"is too long"_s);
     }
 
-    void entry_that_lies_about_its_size_or_bytes_is_refused_data()
+    void entry_with_wrong_size_or_checksum_is_refused_data()
     {
         QTest::addColumn<QString>("field");
         QTest::newRow("claims to be shorter") << u"s.file_size = 10"_s;
         QTest::newRow("claims to be longer") << u"s.file_size = 5000"_s;
         QTest::newRow("other checksum") << u"s.CRC ^= 1"_s;
     }
-    void entry_that_lies_about_its_size_or_bytes_is_refused()
+    void entry_with_wrong_size_or_checksum_is_refused()
     {
         QFETCH(QString, field);
         const QTemporaryDir folder;
@@ -295,7 +295,7 @@ private slots:
         QVERIFY_ERROR((*pack)->read(u"x"_s), u"download the pack again"_s);
     }
 
-    void odd_archives_are_refused_or_read_data()
+    void unusual_archives_are_refused_or_read_correctly_data()
     {
         QTest::addColumn<QString>("lines");
         QTest::addColumn<QString>("error");
@@ -319,7 +319,7 @@ private slots:
         QTest::newRow("entry outside of the file")
             << u"z.filelist[-1].header_offset = 1 << 20"_s << u"*"_s;
     }
-    void odd_archives_are_refused_or_read()
+    void unusual_archives_are_refused_or_read_correctly()
     {
         QFETCH(QString, lines);
         QFETCH(QString, error);
@@ -338,7 +338,7 @@ private slots:
         }
     }
 
-    void pipe_is_told_instead_of_waited_for()
+    void pipe_is_refused_without_blocking()
     {
         const QTemporaryDir folder;
         const QString pipe = folder.filePath(u"p.zip"_s);
@@ -347,7 +347,7 @@ private slots:
         QVERIFY_ERROR(openPack(u"/dev/zero"_s), u"is a pipe or a device"_s);
     }
 
-    void unreadable_file_is_named()
+    void error_names_the_unreadable_file()
     {
         const QTemporaryDir folder;
         put(folder.filePath(kVersion), "v", 0);
@@ -373,7 +373,7 @@ private slots:
         QVERIFY(pack->fileNames(u"bin"_s).contains(u"version.txt"_s));
     }
 
-    void stock_trees_are_packs()
+    void stock_trees_open_as_packs()
     {
         DAS_NEEDS_STOCK();
         for (const QString &tree : test::stockTrees())

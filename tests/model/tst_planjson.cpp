@@ -47,22 +47,22 @@ class TestPlanJson : public QObject {
     Q_OBJECT
 
 private slots:
-    void whatWasWrittenIsReadBack_data();
-    void whatWasWrittenIsReadBack();
-    void keysStandInTheOrderOfTheContract();
-    void version1IsOneConnectionCalledMysql();
-    void whatHasNoMeaningInVersion2IsRefused_data();
-    void whatHasNoMeaningInVersion2IsRefused();
-    void unknownKeysAreKeptAtEveryLevel();
-    void aWrongPlanIsRefused_data();
-    void aWrongPlanIsRefused();
-    void aKeyThatMayBeAbsentHasADefault_data();
-    void aKeyThatMayBeAbsentHasADefault();
-    void hostNamesMayStandTwice();
-    void aByteOrderMarkIsAccepted();
+    void plan_round_trips_through_json_data();
+    void plan_round_trips_through_json();
+    void keys_are_written_in_a_fixed_order();
+    void version_1_plan_gets_one_connection_named_mysql();
+    void invalid_version_2_content_is_refused_data();
+    void invalid_version_2_content_is_refused();
+    void unknown_keys_are_kept_at_every_level();
+    void invalid_plan_is_refused_with_its_line_data();
+    void invalid_plan_is_refused_with_its_line();
+    void optional_keys_may_be_absent_data();
+    void optional_keys_may_be_absent();
+    void duplicate_host_names_round_trip();
+    void byte_order_mark_is_accepted();
 };
 
-void TestPlanJson::whatWasWrittenIsReadBack_data()
+void TestPlanJson::plan_round_trips_through_json_data()
 {
     QTest::addColumn<ClusterPlan>("plan");
     for (const Pattern pattern : {Pattern::FullyDistributed, Pattern::MinimumHa, Pattern::Custom})
@@ -79,7 +79,7 @@ void TestPlanJson::whatWasWrittenIsReadBack_data()
     QTest::newRow("quotes, control and astral characters") << odd;
 }
 
-void TestPlanJson::whatWasWrittenIsReadBack()
+void TestPlanJson::plan_round_trips_through_json()
 {
     QFETCH(ClusterPlan, plan);
     const QByteArray json = planToJson(plan);
@@ -90,7 +90,7 @@ void TestPlanJson::whatWasWrittenIsReadBack()
     QVERIFY(json.endsWith("}\n"));
 }
 
-void TestPlanJson::keysStandInTheOrderOfTheContract()
+void TestPlanJson::keys_are_written_in_a_fixed_order()
 {
     const QByteArrayList keys = {"format",
                                  "version",
@@ -154,7 +154,7 @@ void TestPlanJson::keysStandInTheOrderOfTheContract()
     }
 }
 
-void TestPlanJson::version1IsOneConnectionCalledMysql()
+void TestPlanJson::version_1_plan_gets_one_connection_named_mysql()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.connection().name = u"mysql"_s;
@@ -169,7 +169,7 @@ void TestPlanJson::version1IsOneConnectionCalledMysql()
     QVERIFY(*read == plan);
 }
 
-void TestPlanJson::whatHasNoMeaningInVersion2IsRefused_data()
+void TestPlanJson::invalid_version_2_content_is_refused_data()
 {
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<QByteArray>("after");
@@ -199,7 +199,7 @@ void TestPlanJson::whatHasNoMeaningInVersion2IsRefused_data()
         u"cluster/membership: \"aws\" is not valid; use \"wka\" or \"keep\""_s);
 }
 
-void TestPlanJson::whatHasNoMeaningInVersion2IsRefused()
+void TestPlanJson::invalid_version_2_content_is_refused()
 {
     QFETCH(QByteArray, before);
     QFETCH(QByteArray, after);
@@ -213,7 +213,7 @@ void TestPlanJson::whatHasNoMeaningInVersion2IsRefused()
     QVERIFY(!read.error().message.contains("s3cret"_L1));
 }
 
-void TestPlanJson::unknownKeysAreKeptAtEveryLevel()
+void TestPlanJson::unknown_keys_are_kept_at_every_level()
 {
     const QJsonObject extra{{u"note"_s, u"keep me"_s},
                             {u"many"_s, QJsonArray{1, 0.1, true, QJsonValue::Null}},
@@ -235,7 +235,7 @@ void TestPlanJson::unknownKeysAreKeptAtEveryLevel()
     QVERIFY(json.lastIndexOf("\"note\"") > json.lastIndexOf("\"home\""));
 }
 
-void TestPlanJson::aWrongPlanIsRefused_data()
+void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
 {
     QTest::addColumn<QByteArray>("json");
     QTest::addColumn<QString>("error");
@@ -343,7 +343,7 @@ void TestPlanJson::aWrongPlanIsRefused_data()
                                          << QLatin1StringView(key) + u": is missing"_s;
 }
 
-void TestPlanJson::aWrongPlanIsRefused()
+void TestPlanJson::invalid_plan_is_refused_with_its_line()
 {
     QFETCH(QByteArray, json);
     QFETCH(QString, error);
@@ -353,7 +353,7 @@ void TestPlanJson::aWrongPlanIsRefused()
     QVERIFY(read.error().line > 0);
 }
 
-void TestPlanJson::aKeyThatMayBeAbsentHasADefault_data()
+void TestPlanJson::optional_keys_may_be_absent_data()
 {
     QTest::addColumn<QByteArray>("json");
     QTest::newRow("source") << without("\"source\"");
@@ -371,14 +371,14 @@ void TestPlanJson::aKeyThatMayBeAbsentHasADefault_data()
                     "\"analytics_processed_data_store\"");
 }
 
-void TestPlanJson::aKeyThatMayBeAbsentHasADefault()
+void TestPlanJson::optional_keys_may_be_absent()
 {
     QFETCH(QByteArray, json);
     QVERIFY(json != sampleJson());
     QVERIFY_OK(planFromJson(json, u"x.dasplan"_s));
 }
 
-void TestPlanJson::hostNamesMayStandTwice()
+void TestPlanJson::duplicate_host_names_round_trip()
 {
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     plan.hosts = {{u"a"_s, u"10.0.0.1"_s}, {u"a"_s, u"10.0.0.2"_s}, {u"password"_s, QString()}};
@@ -387,7 +387,7 @@ void TestPlanJson::hostNamesMayStandTwice()
     QVERIFY(read->hosts == plan.hosts);
 }
 
-void TestPlanJson::aByteOrderMarkIsAccepted()
+void TestPlanJson::byte_order_mark_is_accepted()
 {
     QVERIFY_OK(planFromJson("\xEF\xBB\xBF" + sampleJson(), u"x.dasplan"_s));
     QVERIFY_ERROR(planFromJson("\xEF\xBB\xBF[\n}", u"x.dasplan"_s), u"x.dasplan:2: "_s);

@@ -148,7 +148,7 @@ private slots:
     }
 
     /// A value that is left out is missed, but for those that have a meaning when they are absent.
-    void only_these_may_be_left_out()
+    void only_optional_keys_may_be_omitted()
     {
         QStringList optional{u"cluster/wellKnownMembers"_s,
                              u"connections/main/driverClass"_s,
@@ -193,7 +193,7 @@ private slots:
         QCOMPARE(found.join(u' '), optional.join(u' '));
     }
 
-    void any_key_twice_is_refused()
+    void any_duplicate_key_is_refused()
     {
         QStringList paths;
         collectPaths(completePlan(), {}, paths);

@@ -268,7 +268,7 @@ class TestPlansReadBack : public QObject {
     Q_OBJECT
 
 private slots:
-    void every_value_comes_back_data()
+    void every_plan_value_round_trips_through_deploy_and_import_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("shape");
@@ -280,7 +280,7 @@ private slots:
                         << product << shape;
     }
 
-    void every_value_comes_back()
+    void every_plan_value_round_trips_through_deploy_and_import()
     {
         QFETCH(const QString, product);
         QFETCH(const int, shape);
@@ -303,7 +303,7 @@ private slots:
 
     /// DAS_SETUP_PLANS=100 tries as many for each product, DAS_SETUP_SEED=7 that one and those
     /// behind it.
-    void random_plans_come_back_data()
+    void random_plans_round_trip_through_deploy_and_import_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<quint32>("seed");
@@ -319,7 +319,7 @@ private slots:
             << u"wso2is-analytics-5.2.0"_s << 2001U;
     }
 
-    void random_plans_come_back()
+    void random_plans_round_trip_through_deploy_and_import()
     {
         QFETCH(const QString, product);
         QFETCH(const quint32, seed);

@@ -99,22 +99,22 @@ class TestPorts : public QObject {
     Q_OBJECT
 
 private slots:
-    void everyPortOfANode_data();
-    void everyPortOfANode();
-    void offsetsThatMakeKindsMeet_data();
-    void offsetsThatMakeKindsMeet();
-    void twelveNodesOnThreeMachinesAreAccepted_data();
-    void twelveNodesOnThreeMachinesAreAccepted();
-    void eachWrongPortIsNamed_data();
-    void eachWrongPortIsNamed();
-    void severalWrongPortsAreAllNamed();
-    void twoHaReceiversCannotShareAMachineBefore31();
+    void effective_ports_list_every_port_of_a_node_data();
+    void effective_ports_list_every_port_of_a_node();
+    void ports_collide_only_at_known_offset_differences_data();
+    void ports_collide_only_at_known_offset_differences();
+    void twelve_nodes_on_three_hosts_are_accepted_data();
+    void twelve_nodes_on_three_hosts_are_accepted();
+    void each_port_error_is_reported_with_a_fix_data();
+    void each_port_error_is_reported_with_a_fix();
+    void several_port_errors_are_all_reported_and_fixed();
+    void two_ha_receivers_cannot_share_a_host_before_das_3_1();
 
 private:
     QTemporaryDir m_folder;
 };
 
-void TestPorts::everyPortOfANode_data()
+void TestPorts::effective_ports_list_every_port_of_a_node_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<Roles>("roles");
@@ -133,7 +133,7 @@ void TestPorts::everyPortOfANode_data()
 }
 
 /// All ports (facts: ports, port list), written down again with the offset 7.
-void TestPorts::everyPortOfANode()
+void TestPorts::effective_ports_list_every_port_of_a_node()
 {
     QFETCH(QString, product);
     QFETCH(Roles, roles);
@@ -164,7 +164,7 @@ void TestPorts::everyPortOfANode()
     QCOMPARE(ids.size(), actual.size());
 }
 
-void TestPorts::offsetsThatMakeKindsMeet_data()
+void TestPorts::ports_collide_only_at_known_offset_differences_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<QSet<int>>("differences");
@@ -176,7 +176,7 @@ void TestPorts::offsetsThatMakeKindsMeet_data()
             QTest::newRow(qPrintable(profile.id)) << profile.id << moved;
 }
 
-void TestPorts::offsetsThatMakeKindsMeet()
+void TestPorts::ports_collide_only_at_known_offset_differences()
 {
     QFETCH(QString, product);
     QFETCH(QSet<int>, differences);
@@ -196,7 +196,7 @@ void TestPorts::offsetsThatMakeKindsMeet()
     }
 }
 
-void TestPorts::twelveNodesOnThreeMachinesAreAccepted_data()
+void TestPorts::twelve_nodes_on_three_hosts_are_accepted_data()
 {
     QTest::addColumn<QString>("product");
     for (const ProductProfile &profile : builtInProfiles())
@@ -204,7 +204,7 @@ void TestPorts::twelveNodesOnThreeMachinesAreAccepted_data()
             QTest::newRow(qPrintable(profile.id)) << profile.id;
 }
 
-void TestPorts::twelveNodesOnThreeMachinesAreAccepted()
+void TestPorts::twelve_nodes_on_three_hosts_are_accepted()
 {
     QFETCH(QString, product);
     const ClusterPlan plan = twelveNodes(product);
@@ -217,7 +217,7 @@ void TestPorts::twelveNodesOnThreeMachinesAreAccepted()
     QVERIFY2(run.exitCode == ExitDone, run.out.constData());
 }
 
-void TestPorts::eachWrongPortIsNamed_data()
+void TestPorts::each_port_error_is_reported_with_a_fix_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<Change>("change");
@@ -279,7 +279,7 @@ void TestPorts::eachWrongPortIsNamed_data()
     }
 }
 
-void TestPorts::eachWrongPortIsNamed()
+void TestPorts::each_port_error_is_reported_with_a_fix()
 {
     QFETCH(QString, product);
     QFETCH(Change, change);
@@ -304,7 +304,7 @@ void TestPorts::eachWrongPortIsNamed()
     QCOMPARE(errorsOf(issuesOf(plan)), QStringList());
 }
 
-void TestPorts::severalWrongPortsAreAllNamed()
+void TestPorts::several_port_errors_are_all_reported_and_fixed()
 {
     ClusterPlan plan = twelveNodes(u"wso2das-3.1.0"_s);
     plan.nodes[1].port = plan.nodes[0].port;
@@ -327,7 +327,7 @@ void TestPorts::severalWrongPortsAreAllNamed()
 }
 
 /// No offset moves 11224 and 10005 there (facts: ports, port offset), so only a person can help.
-void TestPorts::twoHaReceiversCannotShareAMachineBefore31()
+void TestPorts::two_ha_receivers_cannot_share_a_host_before_das_3_1()
 {
     for (const ProductProfile &profile : builtInProfiles()) {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);

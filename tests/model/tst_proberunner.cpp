@@ -36,7 +36,7 @@ class TestProbeRunner : public QObject {
     Q_OBJECT
 
 private slots:
-    void targets_that_hang_delay_no_other()
+    void hanging_targets_do_not_delay_the_others()
     {
         const test::FaultServer silent(test::Fault::Silent);
         const test::FaultServer talking(test::Fault::WrongProtocol);
@@ -59,7 +59,7 @@ private slots:
             QVERIFY(!future.isFinished());
     }
 
-    void a_check_that_was_not_made_is_reported_as_skipped()
+    void check_that_did_not_run_is_reported_as_skipped()
     {
         const test::FaultServer refusing(test::Fault::Refused);
         ProbeRunner runner;
@@ -71,7 +71,7 @@ private slots:
         QCOMPARE(future.resultAt(1).check, u"signs-in"_s);
     }
 
-    void a_cancelled_future_ends_its_task()
+    void cancelling_the_future_ends_its_task()
     {
         const test::FaultServer silent(test::Fault::Silent);
         ProbeRunner runner;
@@ -84,7 +84,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 10'000);
     }
 
-    void the_end_of_the_runner_does_not_wait_for_the_budgets()
+    void destructor_does_not_wait_for_the_timeouts()
     {
         const test::FaultServer silent(test::Fault::Silent);
         QElapsedTimer clock;

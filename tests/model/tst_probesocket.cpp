@@ -16,7 +16,7 @@ class TestProbeSocket : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_fault_is_named_within_the_budget_data()
+    void each_fault_is_reported_within_the_timeout_data()
     {
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<SocketFailure>("expected");
@@ -32,7 +32,7 @@ private slots:
             << Fault::ClosesAtOnce << SocketFailure::Closed << u"before the MySQL handshake"_s;
         QTest::newRow("garbage") << Fault::Garbage << SocketFailure::None << QString();
     }
-    void each_fault_is_named_within_the_budget()
+    void each_fault_is_reported_within_the_timeout()
     {
         QFETCH(const Fault, fault);
         QFETCH(const SocketFailure, expected);
@@ -51,7 +51,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 400 + 1000);
     }
 
-    void a_run_that_is_cancelled_ends_before_its_budget()
+    void cancelled_run_ends_before_its_timeout()
     {
         const test::FaultServer server(Fault::Silent);
         QElapsedTimer clock;
@@ -65,7 +65,7 @@ private slots:
         QCOMPARE_LT(clock.elapsed(), 5000);
     }
 
-    void a_name_that_nobody_knows_is_said_so()
+    void unresolvable_name_is_reported()
     {
         ProbeRun run({}, 3s, [](const ProbeReport &) {});
         ProbeSocket socket(run, u"no-such-host.invalid"_s, 1);
@@ -75,13 +75,13 @@ private slots:
     }
 
     /// The products start Java with IPv4 only.
-    void a_server_is_not_reached_by_ipv6_data()
+    void ipv6_only_server_is_reported_as_having_no_address_data()
     {
         QTest::addColumn<QString>("host");
         QTest::newRow("address") << u"::1"_s;
         QTest::newRow("name") << u"six.invalid"_s;
     }
-    void a_server_is_not_reached_by_ipv6()
+    void ipv6_only_server_is_reported_as_having_no_address()
     {
         QFETCH(const QString, host);
         QTcpServer server;
@@ -97,7 +97,7 @@ private slots:
                  qPrintable(socket.fault({}).summary));
     }
 
-    void the_hosts_table_of_the_plan_counts_before_the_resolver()
+    void hosts_table_of_the_plan_overrides_the_resolver()
     {
         const test::FaultServer server(Fault::Silent);
         ProbeTask task;
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(socket.address(), u"127.0.0.1"_s);
     }
 
-    void foreign_protocols_are_named_data()
+    void other_protocols_are_identified_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("expected");
@@ -119,7 +119,7 @@ private slots:
         QTest::newRow("bytes") << "\xff\x00\xfe"_ba << u"it uses another protocol"_s;
         QTest::newRow("password") << "hello s3cret you"_ba << u"response: “hello •••••••• you”"_s;
     }
-    void foreign_protocols_are_named()
+    void other_protocols_are_identified()
     {
         QFETCH(const QByteArray, bytes);
         ProbeTask task;

@@ -62,7 +62,7 @@ class TestProbeState : public QObject {
     Q_OBJECT
 
 private slots:
-    void mariadb_is_drawn_as_what_it_is()
+    void mariadb_server_is_titled_mariadb()
     {
         const ClusterPlan plan;
         ProbeReport greeting;
@@ -113,7 +113,7 @@ private slots:
         QVERIFY(state.element(u"node:receiver1"_s).mark == Mark::None);
     }
 
-    void a_version_stands_in_the_title()
+    void reported_version_is_stored_for_the_box()
     {
         const TopologyState state =
             stateWith({mysql(Passed, {{u"version"_s, u"5.7.44"_s}}), mysql(Passed)});
@@ -128,7 +128,7 @@ private slots:
         QVERIFY(state.element(quorumKey(members[2])).mark == Mark::Error);
     }
 
-    void the_quorum_shows_at_its_service_data()
+    void quorum_state_marks_the_hbase_box_data()
     {
         QTest::addColumn<QList<ProbeStatus>>("members");
         QTest::addColumn<Mark>("mark");
@@ -141,7 +141,7 @@ private slots:
             << QList{Passed, Failed, Failed} << Mark::Error << true;
         QTest::newRow("none answers") << QList{Failed, Failed, Failed} << Mark::Error << false;
     }
-    void the_quorum_shows_at_its_service()
+    void quorum_state_marks_the_hbase_box()
     {
         QFETCH(const QList<ProbeStatus>, members);
         const ElementState box = stateWith(quorum(members)).element(kHBaseBox);
@@ -149,7 +149,7 @@ private slots:
         QTEST(box.reachable, "reachable");
     }
 
-    void what_is_as_bad_already_stays()
+    void plan_issue_is_kept_unless_the_report_is_more_severe()
     {
         Issue issue;
         issue.where = u"connections/main/driverClass"_s;
@@ -161,7 +161,7 @@ private slots:
         QVERIFY(stateWith({mysql(Passed)}, {issue}).element(kDatabaseBox).mark == Mark::Warning);
     }
 
-    void scope_holds_what_a_probe_looks_at_data()
+    void scope_changes_only_with_values_that_the_probe_uses_data()
     {
         using Change = std::function<void(ClusterPlan &)>;
         QTest::addColumn<QString>("probe");
@@ -195,7 +195,7 @@ private slots:
             [](ClusterPlan &p) { p.nodes[0].database = u"x"_s; });
         row("unknown: anything", u"other"_s, true, [](ClusterPlan &p) { p.source = u"x"_s; });
     }
-    void scope_holds_what_a_probe_looks_at()
+    void scope_changes_only_with_values_that_the_probe_uses()
     {
         QFETCH(const QString, probe);
         QFETCH(const std::function<void(ClusterPlan &)>, change);
@@ -206,7 +206,7 @@ private slots:
         QTEST(!isSame, "isInside");
     }
 
-    void scope_knows_the_address_behind_the_name_of_its_target()
+    void scope_includes_the_address_of_the_target_host_name()
     {
         ClusterPlan named = plan();
         named.hosts.append({u"db.example.com"_s, u"10.1.1.1"_s});
@@ -217,7 +217,7 @@ private slots:
                 probeScope(u"databases"_s, {moved, nullptr, {}}));
     }
 
-    void a_password_is_wanted_where_it_is_used()
+    void password_is_required_only_by_probes_that_use_it()
     {
         ClusterPlan unsynchronised = plan();
         unsynchronised.deploymentSync.kind = SyncKind::None;

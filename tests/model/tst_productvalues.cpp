@@ -193,13 +193,13 @@ class TestProductValues : public QObject {
 
 private slots:
     void initTestCase();
-    void values_data();
-    void values();
-    void oneAnalyzerWaitsForOneTaskServer();
-    void persistenceIsAChoice_data();
-    void persistenceIsAChoice();
-    void lawsOfChanges_data();
-    void lawsOfChanges();
+    void configured_files_contain_the_expected_values_data();
+    void configured_files_contain_the_expected_values();
+    void single_analyzer_sets_the_task_server_count_to_one();
+    void persistence_can_be_disabled_data();
+    void persistence_can_be_disabled();
+    void changes_satisfy_the_invariants_and_are_idempotent_data();
+    void changes_satisfy_the_invariants_and_are_idempotent();
 
 private:
     void checkNode(const NodePlan &node, const PackSource &pack, const NodeChanges &changes,
@@ -213,7 +213,7 @@ void TestProductValues::initTestCase()
         QVERIFY2(!stockFolder().isEmpty(), kMissingStockReason);
 }
 
-void TestProductValues::values_data()
+void TestProductValues::configured_files_contain_the_expected_values_data()
 {
     QTest::addColumn<QString>("pack");
     QTest::addColumn<Pattern>("pattern");
@@ -245,7 +245,7 @@ void TestProductValues::values_data()
     }
 }
 
-void TestProductValues::values()
+void TestProductValues::configured_files_contain_the_expected_values()
 {
     QFETCH(QString, pack);
     QFETCH(Pattern, pattern);
@@ -304,7 +304,7 @@ void TestProductValues::checkNode(const NodePlan &node, const PackSource &pack,
     QVERIFY2(checked > 60, qPrintable(u"the tables hardly know node "_s + node.id));
 }
 
-void TestProductValues::oneAnalyzerWaitsForOneTaskServer()
+void TestProductValues::single_analyzer_sets_the_task_server_count_to_one()
 {
     DAS_NEEDS_STOCK();
     const auto pack = packNamed(u"wso2das-3.1.0"_s);
@@ -327,7 +327,7 @@ void TestProductValues::oneAnalyzerWaitsForOneTaskServer()
     }
 }
 
-void TestProductValues::persistenceIsAChoice_data()
+void TestProductValues::persistence_can_be_disabled_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<QStringList>("enabled");
@@ -336,7 +336,7 @@ void TestProductValues::persistenceIsAChoice_data()
         QTest::newRow(qPrintable(product)) << product << QStringList{u"false"_s};
 }
 
-void TestProductValues::persistenceIsAChoice()
+void TestProductValues::persistence_can_be_disabled()
 {
     QFETCH(QString, product);
     QFETCH(QStringList, enabled);
@@ -355,7 +355,7 @@ void TestProductValues::persistenceIsAChoice()
     QCOMPARE(*found, enabled);
 }
 
-void TestProductValues::lawsOfChanges_data()
+void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent_data()
 {
     QTest::addColumn<QString>("pack");
     QTest::addColumn<Pattern>("pattern");
@@ -372,7 +372,7 @@ void TestProductValues::lawsOfChanges_data()
     }
 }
 
-void TestProductValues::lawsOfChanges()
+void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
 {
     QFETCH(QString, pack);
     QFETCH(Pattern, pattern);

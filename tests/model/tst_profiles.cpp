@@ -43,7 +43,7 @@ private slots:
 
     void unknown_id_has_no_profile() { QCOMPARE(profileById(u"wso2das-9"), nullptr); }
 
-    void mistakes_are_named_with_their_line_data()
+    void errors_are_reported_with_their_line_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::addColumn<QString>("message");
@@ -102,7 +102,7 @@ private slots:
             << QByteArray("<product/>") << u"x.xml:1: the root element must be <profile>"_s;
     }
 
-    void mistakes_are_named_with_their_line()
+    void errors_are_reported_with_their_line()
     {
         QFETCH(QByteArray, content);
         QFETCH(QString, message);

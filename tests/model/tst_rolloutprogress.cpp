@@ -16,7 +16,7 @@ class TestRolloutProgress : public QObject {
     }
 
 private slots:
-    void nodes_stand_in_the_order_of_start()
+    void nodes_are_listed_in_start_order()
     {
         const RolloutProgress progress = newProgress();
         QCOMPARE(progress.nodes().size(), 7);
@@ -26,7 +26,7 @@ private slots:
         QCOMPARE(progress.nodes().last().group, 4);
     }
 
-    void milestones_move_a_node_on()
+    void milestones_advance_the_state_of_a_node()
     {
         RolloutProgress progress = newProgress();
         progress.read(R"({"event": "busy", "host": "receiver1"})");
@@ -41,7 +41,7 @@ private slots:
         QCOMPARE(progress.nodes().first(), expected);
     }
 
-    void looks_tell_what_a_node_has_and_which_hosts_are_new()
+    void host_check_records_host_details_and_new_host_keys()
     {
         RolloutProgress progress = newProgress();
         progress.showNewKey(u"receiver2"_s, u"SHA256:abc"_s);
@@ -57,7 +57,7 @@ private slots:
         QCOMPARE(progress.nodes().first(), expected);
     }
 
-    void other_lines_change_nothing_data()
+    void unrelated_lines_change_nothing_data()
     {
         QTest::addColumn<QByteArray>("line");
         QTest::newRow("a warning") << QByteArray("[WARNING]: provided hosts list is empty");
@@ -65,7 +65,7 @@ private slots:
         QTest::newRow("another host") << QByteArray(R"({"event": "failed", "host": "x"})");
         QTest::newRow("nothing") << QByteArray();
     }
-    void other_lines_change_nothing()
+    void unrelated_lines_change_nothing()
     {
         QFETCH(QByteArray, line);
         RolloutProgress progress = newProgress();
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(progress.nodes(), newProgress().nodes());
     }
 
-    void failures_say_what_matters_data()
+    void failures_have_a_message_and_a_remedy_data()
     {
         QTest::addColumn<QByteArray>("event");
         QTest::addColumn<QString>("said");
@@ -109,7 +109,7 @@ private slots:
             << u"The server waits for 2 servers of task type ANALYTICS_DATA_PURGING"_s
             << u"restart this one"_s;
     }
-    void failures_say_what_matters()
+    void failures_have_a_message_and_a_remedy()
     {
         QFETCH(QByteArray, event);
         QFETCH(QString, said);

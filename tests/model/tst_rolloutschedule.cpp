@@ -47,7 +47,7 @@ class TestRolloutSchedule : public QObject {
     }
 
 private slots:
-    void cluster_that_does_not_run_starts_as_usual()
+    void stopped_cluster_uses_the_normal_playbook()
     {
         QList<NodeSurvey> found = running();
         for (NodeSurvey &node : found)
@@ -58,7 +58,7 @@ private slots:
         QVERIFY(schedule->actions.isEmpty());
     }
 
-    void another_password_of_the_same_user_stops_all_servers_first()
+    void changed_password_of_the_same_user_stops_all_servers_first()
     {
         QList<NodeSurvey> found = running();
         found[2].files = {
@@ -73,7 +73,7 @@ private slots:
         QVERIFY(changesServers(*schedule));
     }
 
-    void the_previous_password_comes_back_with_a_full_restart()
+    void restoring_the_previous_password_needs_a_full_restart()
     {
         QList<NodeSurvey> found = running();
         for (NodeSurvey &node : found) {
@@ -124,7 +124,7 @@ private slots:
         QCOMPARE(standIns[u"receiver1"_s].toArray(), QJsonArray{u"receiver2"_s});
     }
 
-    void node_with_other_roles_restarts_although_no_file_changes()
+    void node_with_changed_roles_restarts_although_no_file_changes()
     {
         QList<NodeSurvey> found = running();
         found[5].start = u"sh bin/wso2server.sh -receiverNode start"_s;
@@ -134,7 +134,7 @@ private slots:
         QCOMPARE(playbooks(*schedule), (QStringList{u"change.yml indexer2"_s, u"remember.yml"_s}));
     }
 
-    void node_elsewhere_stops_before_the_one_in_its_place_starts_with_its_id()
+    void replaced_node_stops_before_its_replacement_starts_with_its_id()
     {
         QList<NodeSurvey> found = running();
         m_plan.nodes[5].ip = u"192.0.2.99"_s;
@@ -161,7 +161,7 @@ private slots:
                                                     u"site.yml receiver1"_s, u"remember.yml"_s}));
     }
 
-    void cluster_with_another_name_is_refused()
+    void changed_cluster_domain_is_refused_while_servers_run()
     {
         QList<NodeSurvey> found = running();
         found[3].files = {{u"repository/conf/axis2/axis2.xml"_s, {u"domain"_s}, true, true}};
@@ -171,7 +171,7 @@ private slots:
                  qPrintable(schedule.error().message));
     }
 
-    void way_back_touches_only_what_the_last_roll_out_wrote()
+    void restore_touches_only_nodes_of_the_last_deployment()
     {
         QList<NodeSurvey> found = running();
         for (NodeSurvey &node : found)
@@ -186,7 +186,7 @@ private slots:
                               u"rollback.yml dashboard"_s}));
     }
 
-    void way_back_says_who_stays_out()
+    void restore_lists_removed_nodes_that_stay_removed()
     {
         QList<NodeSurvey> found = running();
         const KnownNode gone{u"old"_s, u"192.0.2.9"_s, u"/srv/das"_s};
@@ -199,7 +199,7 @@ private slots:
         QCOMPARE(scheduleRestore(m_plan, found).actions.size(), m_plan.nodes.size());
     }
 
-    void home_that_was_renamed_is_not_left()
+    void renamed_home_does_not_count_as_a_removed_node()
     {
         QList<NodeSurvey> found = running();
         found[2].wrote = {{}, m_plan.nodes[2].ip, u"/opt/before"_s, {}};
@@ -210,7 +210,7 @@ private slots:
     }
 
     /// Whoever may write into a home does not choose which hosts are signed in to, or how.
-    void nodes_that_check_would_refuse_are_not_left_data()
+    void invalid_nodes_in_the_history_do_not_count_as_removed_nodes_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<QString>("home");
@@ -222,7 +222,7 @@ private slots:
         QTest::newRow("no address") << QString() << home;
         QTest::newRow("no whole path") << u"192.0.2.9"_s << u"das"_s;
     }
-    void nodes_that_check_would_refuse_are_not_left()
+    void invalid_nodes_in_the_history_do_not_count_as_removed_nodes()
     {
         QFETCH(const QString, address);
         QFETCH(const QString, home);
@@ -232,7 +232,7 @@ private slots:
     }
 
     /// They go to Ansible, which would carry a template out.
-    void memory_of_a_home_is_no_template()
+    void templates_in_the_history_of_a_home_are_dropped()
     {
         const QJsonObject bad{
             {u"id"_s, u"x"_s}, {u"address"_s, u"{{ 1 }}"_s}, {u"home"_s, u"/x"_s}};

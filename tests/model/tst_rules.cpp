@@ -73,7 +73,7 @@ class TestRules : public QObject {
     Q_OBJECT
 
 private slots:
-    void fullNamesNeedNoHostsTable()
+    void fully_qualified_names_need_no_hosts_table()
     {
         ClusterPlan plan = goodPlan();
         plan.eventStore.hbaseMaster = u"hadoop1.example.com:60000"_s;
@@ -89,34 +89,34 @@ private slots:
         QCOMPARE(linesOf(issuesOf(*plan)), QStringList());
         QVERIFY(planToJson(*plan).contains(remark));
     }
-    void aGoodPlanHasNoIssues();
-    void samplesHaveNoErrors_data();
-    void samplesHaveNoErrors();
-    void aMistakeIsFoundAndItsFixCuresIt_data();
-    void aMistakeIsFoundAndItsFixCuresIt();
-    void aPatternThatTheProductLacksIsFound();
-    void aMistypedAddressIsNoHostName();
-    void aHomeFolderOfSomebodyIsNoPath();
-    void everyRuleHasARow();
-    void ruleIdsAreUnique();
-    void committerWithTheIdOfAReceiverIsNoIssue();
-    void committerIsNoIssueWhereNobodyReceives();
-    void errorsComeFirstThenThePlansOrder();
-    void aPlanOfNoKnownProductIsStillChecked();
-    void anEmptyPlanIsChecked();
-    void noIssueShowsAPassword();
-    void offsetsKeepNodesOfOneMachineApart();
+    void valid_plan_has_no_issues();
+    void sample_plans_have_no_errors_data();
+    void sample_plans_have_no_errors();
+    void each_mistake_is_reported_and_its_fix_resolves_it_data();
+    void each_mistake_is_reported_and_its_fix_resolves_it();
+    void unsupported_pattern_is_reported();
+    void mistyped_ip_address_is_not_accepted_as_a_host_name();
+    void home_starting_with_a_tilde_is_not_absolute();
+    void every_rule_has_a_test_row();
+    void rule_ids_are_unique();
+    void committer_sharing_the_id_of_a_receiver_is_not_an_issue();
+    void committer_is_not_an_issue_without_receivers();
+    void issues_are_sorted_by_severity_then_plan_order();
+    void plan_with_an_unknown_product_is_still_checked();
+    void empty_plan_reports_missing_values();
+    void no_issue_shows_a_password();
+    void fixes_separate_the_ports_of_nodes_on_one_host();
 
 private:
     QSet<QString> m_covered;
 };
 
-void TestRules::aGoodPlanHasNoIssues()
+void TestRules::valid_plan_has_no_issues()
 {
     QCOMPARE(linesOf(issuesOf(goodPlan())), QStringList());
 }
 
-void TestRules::samplesHaveNoErrors_data()
+void TestRules::sample_plans_have_no_errors_data()
 {
     QTest::addColumn<ClusterPlan>("plan");
     for (const ProductProfile &profile : builtInProfiles())
@@ -125,14 +125,14 @@ void TestRules::samplesHaveNoErrors_data()
                 << samplePlan(pattern, profile.id);
 }
 
-void TestRules::samplesHaveNoErrors()
+void TestRules::sample_plans_have_no_errors()
 {
     QFETCH(ClusterPlan, plan);
     for (const Issue &issue : issuesOf(plan))
         QVERIFY2(issue.severity == Severity::Hint, qPrintable(issue.message));
 }
 
-void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
+void TestRules::each_mistake_is_reported_and_its_fix_resolves_it_data()
 {
     QTest::addColumn<QString>("line");
     QTest::addColumn<Change>("change");
@@ -518,7 +518,7 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt_data()
         [](ClusterPlan &p) { p.connection().user = u" root"_s; });
 }
 
-void TestRules::aMistakeIsFoundAndItsFixCuresIt()
+void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
 {
     QFETCH(QString, line);
     QFETCH(Change, change);
@@ -541,7 +541,7 @@ void TestRules::aMistakeIsFoundAndItsFixCuresIt()
 }
 
 /// Every built-in profile comes in every pattern, so this rule needs one of its own.
-void TestRules::aPatternThatTheProductLacksIsFound()
+void TestRules::unsupported_pattern_is_reported()
 {
     ProductProfile profile = *profileById(u"wso2das-3.0.0");
     profile.patterns = {Pattern::MinimumHa};
@@ -552,7 +552,7 @@ void TestRules::aPatternThatTheProductLacksIsFound()
     QVERIFY(plan.pattern == Pattern::MinimumHa);
 }
 
-void TestRules::aMistypedAddressIsNoHostName()
+void TestRules::mistyped_ip_address_is_not_accepted_as_a_host_name()
 {
     ClusterPlan plan = goodPlan();
     plan.connection().host = u"192.0.2.530"_s;
@@ -564,7 +564,7 @@ void TestRules::aMistypedAddressIsNoHostName()
 }
 
 /// ~ is another folder for each account.
-void TestRules::aHomeFolderOfSomebodyIsNoPath()
+void TestRules::home_starting_with_a_tilde_is_not_absolute()
 {
     ClusterPlan plan = goodPlan();
     plan.nodes[0].home = u"~/das"_s;
@@ -573,10 +573,10 @@ void TestRules::aHomeFolderOfSomebodyIsNoPath()
     QVERIFY(!issues.first().fix.apply);
 }
 
-void TestRules::everyRuleHasARow()
+void TestRules::every_rule_has_a_test_row()
 {
     if (m_covered.isEmpty())
-        QSKIP("needs the rows of aMistakeIsFoundAndItsFixCuresIt");
+        QSKIP("needs the rows of each_mistake_is_reported_and_its_fix_resolves_it");
     m_covered.insert(u"pattern.unsupported"_s); // has the test above
     // What jars hold is a matter of tst_jars.
     m_covered +=
@@ -585,14 +585,14 @@ void TestRules::everyRuleHasARow()
         QVERIFY2(isPackRule(id) || m_covered.contains(id), qPrintable(id + u" has no row"_s));
 }
 
-void TestRules::ruleIdsAreUnique()
+void TestRules::rule_ids_are_unique()
 {
     QStringList ids = ruleIds();
     QCOMPARE(ids.removeDuplicates(), 0);
 }
 
 /// Its correction would have changed nothing.
-void TestRules::committerWithTheIdOfAReceiverIsNoIssue()
+void TestRules::committer_sharing_the_id_of_a_receiver_is_not_an_issue()
 {
     ClusterPlan plan = goodPlan();
     plan.nodes[2].id = plan.nodes[0].id;
@@ -602,7 +602,7 @@ void TestRules::committerWithTheIdOfAReceiverIsNoIssue()
     QVERIFY(linesOf(issuesOf(plan)).filter(u"sync.commit-node"_s).isEmpty());
 }
 
-void TestRules::committerIsNoIssueWhereNobodyReceives()
+void TestRules::committer_is_not_an_issue_without_receivers()
 {
     ClusterPlan plan = goodPlan();
     for (NodePlan &node : plan.nodes)
@@ -610,7 +610,7 @@ void TestRules::committerIsNoIssueWhereNobodyReceives()
     QVERIFY(linesOf(issuesOf(plan)).filter(u"sync.commit-node"_s).isEmpty());
 }
 
-void TestRules::errorsComeFirstThenThePlansOrder()
+void TestRules::issues_are_sorted_by_severity_then_plan_order()
 {
     ClusterPlan plan = goodPlan();
     plan.source.clear();
@@ -626,7 +626,7 @@ void TestRules::errorsComeFirstThenThePlansOrder()
                           u"hint source.missing source"_s}));
 }
 
-void TestRules::aPlanOfNoKnownProductIsStillChecked()
+void TestRules::plan_with_an_unknown_product_is_still_checked()
 {
     ClusterPlan plan = goodPlan();
     plan.product = u"other"_s;
@@ -637,14 +637,14 @@ void TestRules::aPlanOfNoKnownProductIsStillChecked()
                                                    u"error node.port.range nodes/4/port"_s}));
 }
 
-void TestRules::anEmptyPlanIsChecked()
+void TestRules::empty_plan_reports_missing_values()
 {
     const QStringList lines = linesOf(issuesOf({}));
     QVERIFY(lines.contains(u"error cluster.nodes.missing nodes"_s));
     QVERIFY(lines.contains(u"error mysql.host.missing connections/main/host"_s));
 }
 
-void TestRules::noIssueShowsAPassword()
+void TestRules::no_issue_shows_a_password()
 {
     ClusterPlan plan = goodPlan();
     plan.connection().urlOptions = u"?password=s3cret&amp;bad"_s;
@@ -655,7 +655,7 @@ void TestRules::noIssueShowsAPassword()
         QVERIFY(!(issue.message + issue.detail + issue.fix.label).contains("s3cret"_L1));
 }
 
-void TestRules::offsetsKeepNodesOfOneMachineApart()
+void TestRules::fixes_separate_the_ports_of_nodes_on_one_host()
 {
     ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.1.0"_s);
     for (NodePlan &node : plan.nodes)

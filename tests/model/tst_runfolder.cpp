@@ -16,7 +16,7 @@ class TestRunFolder : public QObject {
     Q_OBJECT
 
 private slots:
-    void folder_of_a_killed_run_goes_with_the_next_one()
+    void next_run_removes_the_folder_of_a_killed_run()
     {
         const QTemporaryDir temporary;
         qputenv("TMPDIR", temporary.path().toLocal8Bit());

@@ -38,7 +38,7 @@ private slots:
         }
     }
 
-    void folder_that_cannot_be_made_is_named()
+    void error_names_the_folder_that_cannot_be_created()
     {
         const QTemporaryDir folder;
         QFile blocker(folder.filePath(u"file"_s));

@@ -10,17 +10,17 @@ class TestSamplePlan : public QObject {
     Q_OBJECT
 
 private slots:
-    void theDefaultIsTheGuidesCluster();
-    void hdfsIsForDas300Only();
-    void eachMinimumHaNodeDoesEverything();
-    void eiAnalyticsKeepsItsOffsetAndUsesMySql();
-    void everySampleIsComplete_data();
-    void everySampleIsComplete();
+    void default_sample_is_the_cluster_from_the_wso2_guide();
+    void only_das_3_0_0_uses_hdfs();
+    void minimum_ha_nodes_have_all_roles();
+    void ei_analytics_keeps_its_port_offset_and_uses_mysql();
+    void every_sample_has_all_roles_and_a_committing_node_data();
+    void every_sample_has_all_roles_and_a_committing_node();
     void samples_name_only_hosts_reserved_for_documentation_data() { everySampleIsComplete_data(); }
     void samples_name_only_hosts_reserved_for_documentation();
 };
 
-void TestSamplePlan::theDefaultIsTheGuidesCluster()
+void TestSamplePlan::default_sample_is_the_cluster_from_the_wso2_guide()
 {
     const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
     QStringList nodes;
@@ -59,14 +59,14 @@ void TestSamplePlan::theDefaultIsTheGuidesCluster()
     QVERIFY((plan.hosts.value(2) == HostEntry{u"hbase3.example.com"_s, u"192.0.2.172"_s}));
 }
 
-void TestSamplePlan::hdfsIsForDas300Only()
+void TestSamplePlan::only_das_3_0_0_uses_hdfs()
 {
     QVERIFY(!samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s).eventStore.hdfs.isEmpty());
     QVERIFY(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.1"_s).eventStore.hdfs.isEmpty());
     QVERIFY(samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s).eventStore.hdfs.isEmpty());
 }
 
-void TestSamplePlan::eachMinimumHaNodeDoesEverything()
+void TestSamplePlan::minimum_ha_nodes_have_all_roles()
 {
     const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
     QCOMPARE(plan.nodes.size(), 2);
@@ -74,7 +74,7 @@ void TestSamplePlan::eachMinimumHaNodeDoesEverything()
         QCOMPARE(plan.nodesWith(role).size(), 2);
 }
 
-void TestSamplePlan::eiAnalyticsKeepsItsOffsetAndUsesMySql()
+void TestSamplePlan::ei_analytics_keeps_its_port_offset_and_uses_mysql()
 {
     const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
     QCOMPARE(plan.nodes.first().portOffset, 1);
@@ -83,7 +83,7 @@ void TestSamplePlan::eiAnalyticsKeepsItsOffsetAndUsesMySql()
     QVERIFY(plan.hosts.isEmpty());
 }
 
-void TestSamplePlan::everySampleIsComplete_data()
+void TestSamplePlan::every_sample_has_all_roles_and_a_committing_node_data()
 {
     QTest::addColumn<int>("pattern");
     QTest::newRow("fully-distributed") << int(Pattern::FullyDistributed);
@@ -91,7 +91,7 @@ void TestSamplePlan::everySampleIsComplete_data()
     QTest::newRow("custom") << int(Pattern::Custom);
 }
 
-void TestSamplePlan::everySampleIsComplete()
+void TestSamplePlan::every_sample_has_all_roles_and_a_committing_node()
 {
     QFETCH(int, pattern);
     const ClusterPlan plan = samplePlan(static_cast<Pattern>(pattern), u"wso2das-3.1.0"_s);

@@ -116,8 +116,8 @@ class TestSecureVault : public QObject {
     }
 
 private slots:
-    void passwords_stand_only_where_nobody_else_can_read_the_vault_data() { rowPerPack(); }
-    void passwords_stand_only_where_nobody_else_can_read_the_vault()
+    void plain_passwords_remain_only_where_the_vault_is_unreadable_data() { rowPerPack(); }
+    void plain_passwords_remain_only_where_the_vault_is_unreadable()
     {
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
@@ -150,8 +150,8 @@ private slots:
         }
     }
 
-    void every_alias_leads_to_one_place_that_names_it_data() { rowPerPack(); }
-    void every_alias_leads_to_one_place_that_names_it()
+    void every_alias_points_to_one_element_that_references_it_data() { rowPerPack(); }
+    void every_alias_points_to_one_element_that_references_it()
     {
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
@@ -192,8 +192,8 @@ private slots:
         }
     }
 
-    void second_run_behind_ciphertool_changes_nothing_data() { rowPerPack(); }
-    void second_run_behind_ciphertool_changes_nothing()
+    void second_run_after_ciphertool_leaves_vaulted_files_unchanged_data() { rowPerPack(); }
+    void second_run_after_ciphertool_leaves_vaulted_files_unchanged()
     {
         QFETCH(QString, pack);
         QFETCH(Pattern, pattern);
@@ -224,7 +224,7 @@ private slots:
         QCOMPARE(again->notes.filter(u"encrypted passwords"_s).size(), 1);
     }
 
-    void alias_that_leads_nowhere_is_refused_data()
+    void alias_without_a_target_is_refused_data()
     {
         QTest::addColumn<QByteArray>("line");
         QTest::addColumn<QString>("message");
@@ -253,7 +253,7 @@ private slots:
             << "A=repository/conf/carbon.xml//Server/Ports[@x],true"_ba
             << u"the XPath of A matches nothing"_s;
     }
-    void alias_that_leads_nowhere_is_refused()
+    void alias_without_a_target_is_refused()
     {
         QFETCH(QByteArray, line);
         QFETCH(QString, message);
@@ -268,7 +268,7 @@ private slots:
         QVERIFY2(changes.error().text().contains(message), qPrintable(changes.error().text()));
     }
 
-    void more_aliases_than_any_product_has_are_refused()
+    void more_than_500_aliases_are_refused()
     {
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
@@ -289,7 +289,7 @@ private slots:
                  qPrintable(changes.error().text()));
     }
 
-    void alias_without_its_partner_is_refused_data()
+    void alias_in_only_one_vault_file_is_refused_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QByteArray>("line");
@@ -300,7 +300,7 @@ private slots:
         QTest::newRow("no alias") << u"cipher-text.properties"_s << "A=[x]"_ba
                                   << u"A is missing from cipher-tool.properties"_s;
     }
-    void alias_without_its_partner_is_refused()
+    void alias_in_only_one_vault_file_is_refused()
     {
         QFETCH(QString, file);
         QFETCH(QByteArray, line);
@@ -363,7 +363,7 @@ private slots:
         }
     }
 
-    void places_of_one_alias_with_two_passwords_are_refused()
+    void alias_that_matches_different_passwords_is_refused()
     {
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
@@ -377,7 +377,7 @@ private slots:
                  qPrintable(changes.error().text()));
     }
 
-    void password_behind_an_alias_is_not_overwritten_without_the_vault()
+    void vaulted_password_is_not_overwritten_with_the_vault_disabled()
     {
         const auto sample = samplePack();
         ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);
@@ -423,7 +423,7 @@ private slots:
                      .contains(u"ciphertool"_s));
     }
 
-    void preview_masks_stored_passwords_and_shows_where_aliases_lead()
+    void preview_masks_stored_passwords_and_shows_alias_targets()
     {
         const auto sample = samplePack();
         const ClusterPlan plan = vaultPlan(Pattern::FullyDistributed, kSamplePackProduct);

@@ -11,13 +11,13 @@ class TestShellQuote : public QObject {
     Q_OBJECT
 
 private slots:
-    void plain_words_stay_as_they_are()
+    void plain_words_are_not_quoted()
     {
         for (const QString &word : {u"/home/das_1/wso2das-3.0.0"_s, u"10.0.0.1:4000"_s, u"a,b"_s})
             QCOMPARE(shellQuoted(word), word);
     }
 
-    void shell_gives_the_text_back_data()
+    void quoted_text_round_trips_through_the_shell_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("empty") << QString();
@@ -31,7 +31,7 @@ private slots:
         QTest::newRow("line break") << u"a\nb"_s;
         QTest::newRow("beyond ASCII") << u"größe"_s;
     }
-    void shell_gives_the_text_back()
+    void quoted_text_round_trips_through_the_shell()
     {
         QFETCH(QString, text);
         QProcess shell;

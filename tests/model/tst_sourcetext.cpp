@@ -20,7 +20,7 @@ class TestSourceText : public QObject {
     Q_OBJECT
 
 private slots:
-    void bytes_come_back_data()
+    void decoding_preserves_the_bytes_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QByteArray>("encoding");
@@ -40,7 +40,7 @@ private slots:
         QTest::newRow("every kind of line end") << "1\r2\n3\r\n"_ba
                                                 << "UTF-8"_ba << u"1\r2\n3\r\n"_s;
     }
-    void bytes_come_back()
+    void decoding_preserves_the_bytes()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QByteArray, encoding);
@@ -51,7 +51,7 @@ private slots:
         QCOMPARE(source->bytes(), bytes);
     }
 
-    void undecodable_is_refused_data()
+    void undecodable_bytes_are_refused_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QByteArray>("encoding");
@@ -65,7 +65,7 @@ private slots:
         QTest::newRow("unknown encoding") << "a"_ba
                                           << "EUC-JP"_ba << u"EUC-JP is not supported"_s;
     }
-    void undecodable_is_refused()
+    void undecodable_bytes_are_refused()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QByteArray, encoding);
@@ -73,7 +73,7 @@ private slots:
         QVERIFY_ERROR(SourceText::decode(bytes, encoding, u"a/file"_s), error);
     }
 
-    void newline_is_that_of_most_lines()
+    void most_common_line_ending_is_used()
     {
         QCOMPARE(utf8("1\r\n2\r\n3\n")->newline(), u"\r\n"_s);
         QCOMPARE(utf8("1\r\n2\n3\n")->newline(), u"\n"_s);
@@ -101,7 +101,7 @@ private slots:
         QVERIFY_ERROR(latin->withEdits({{{0, 1}, u"€"_s}}), u"does not support a character"_s);
     }
 
-    void edits_are_made_in_any_order()
+    void edits_can_be_given_in_any_order()
     {
         const Result<SourceText> edited = utf8("0123456")->withEdits(
             {{{5, 7}, u"f"_s}, {{2, 2}, u"a"_s}, {{2, 3}, u"c"_s}, {{2, 2}, u"b"_s}, {{0, 1}, {}}});
@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(edited->bytes(), "1abc34f"_ba);
     }
 
-    void wrong_spans_are_refused_data()
+    void overlapping_or_invalid_spans_are_refused_data()
     {
         QTest::addColumn<qsizetype>("begin");
         QTest::addColumn<qsizetype>("end");
@@ -119,7 +119,7 @@ private slots:
         QTest::newRow("before the begin") << qsizetype(-1) << qsizetype(0);
         QTest::newRow("turned round") << qsizetype(6) << qsizetype(5);
     }
-    void wrong_spans_are_refused()
+    void overlapping_or_invalid_spans_are_refused()
     {
         QFETCH(const qsizetype, begin);
         QFETCH(const qsizetype, end);
@@ -147,7 +147,7 @@ private slots:
         QCOMPARE(source->bytes(), bytes);
     }
 
-    void levels_are_limited()
+    void nesting_is_limited_to_200_levels()
     {
         const QByteArray deep = "<a>"_ba.repeated(200) + "</a>"_ba.repeated(200);
         QVERIFY_OK(decodeDocument(DocumentKind::Xml, deep, u"a/file"_s));

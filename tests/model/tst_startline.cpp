@@ -51,7 +51,7 @@ class TestStartLine : public QObject {
     Q_OBJECT
 
 private slots:
-    void every_mix_has_its_line_data()
+    void every_role_combination_has_its_start_command_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Roles>("roles");
@@ -101,7 +101,7 @@ private slots:
         }
     }
 
-    void every_mix_has_its_line()
+    void every_role_combination_has_its_start_command()
     {
         QFETCH(QString, product);
         QFETCH(Roles, roles);
@@ -122,7 +122,7 @@ private slots:
         QCOMPARE(sorted(line.mid(3 + start)), sorted(expected.mid(start + 1)));
     }
 
-    void spark_is_told_its_address_where_it_listens()
+    void spark_local_ip_is_set_only_where_needed()
     {
         NodePlan node = nodeWith(u"a"_s, kAnalyzer);
         node.ip = u"192.0.2.7"_s;
@@ -135,13 +135,13 @@ private slots:
                  u"sh bin/wso2server.sh -receiverNode start"_s);
     }
 
-    void flags_in_the_launcher_are_not_in_the_line()
+    void flags_in_the_launcher_are_omitted_from_the_command()
     {
         QCOMPARE(startLine(*profileById(u"wso2das-3.0.0"_s), nodeWith(u"d"_s, kDashboard), true),
                  u"sh bin/wso2server.sh start"_s);
     }
 
-    void task_servers_that_a_start_waits_for_data()
+    void task_server_count_follows_the_node_roles_data()
     {
         QTest::addColumn<QList<Roles>>("nodes");
         QTest::addColumn<QString>("count");
@@ -162,7 +162,7 @@ private slots:
             << QList<Roles>{kReceiver | kAnalyzer, kReceiver | kAnalyzer, kAnalyzer} << u"2"_s;
     }
 
-    void task_servers_that_a_start_waits_for()
+    void task_server_count_follows_the_node_roles()
     {
         QFETCH(QList<Roles>, nodes);
         QFETCH(QString, count);
@@ -174,7 +174,7 @@ private slots:
             QCOMPARE(factsFor(profile, plan, node).texts[u"tasks.serverCount"_s], count);
     }
 
-    void committing_node_starts_first_and_roles_together()
+    void committing_node_starts_first_and_nodes_are_grouped_by_role()
     {
         ClusterPlan plan;
         plan.nodes = {nodeWith(u"d"_s, kDashboard), nodeWith(u"i"_s, kIndexer),

@@ -10,7 +10,7 @@ class TestSvnHandshake : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_url_is_parted_data()
+    void url_is_split_into_scheme_host_and_port_data()
     {
         QTest::addColumn<QString>("url");
         QTest::addColumn<SvnTarget>("expected");
@@ -26,7 +26,7 @@ private slots:
         QTest::newRow("blank") << u"http://h/a%20b"_s
                                << SvnTarget{u"http"_s, u"h"_s, 80, u"http://h/a%20b"_s};
     }
-    void a_url_is_parted()
+    void url_is_split_into_scheme_host_and_port()
     {
         QFETCH(const QString, url);
         QFETCH(const SvnTarget, expected);
@@ -38,14 +38,14 @@ private slots:
         QCOMPARE(target->url, expected.url);
     }
 
-    void a_url_with_port_0_is_refused()
+    void url_with_port_0_is_refused()
     {
         const auto target = parseSvnUrl(u"svn://h:0/r"_s);
         QVERIFY(!target);
         QCOMPARE(target.error().summary, u"The repository URL has the port 0"_s);
     }
 
-    void a_greeting_is_read_data()
+    void svn_greeting_is_recognised_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("isGreeting");
@@ -57,13 +57,13 @@ private slots:
         QTest::newRow("empty") << QByteArray() << false;
         QTest::newRow("zero bytes") << QByteArray(64, '\0') << false;
     }
-    void a_greeting_is_read()
+    void svn_greeting_is_recognised()
     {
         QFETCH(const QByteArray, bytes);
         QTEST(isSvnGreeting(bytes), "isGreeting");
     }
 
-    void a_head_is_read_data()
+    void http_response_header_is_parsed_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<int>("status");
@@ -80,7 +80,7 @@ private slots:
         QTest::newRow("HTTP/2") << "HTTP/2 200\r\n\r\n"_ba << 0 << QString() << QString();
         QTest::newRow("no status") << "HTTP/1.1 OK\r\n\r\n"_ba << 0 << QString() << QString();
     }
-    void a_head_is_read()
+    void http_response_header_is_parsed()
     {
         QFETCH(const QByteArray, bytes);
         const HttpHead head = parseHttpHead(bytes).value_or(HttpHead());
@@ -89,7 +89,7 @@ private slots:
         QTEST(extractSvnVersion(head.server), "version");
     }
 
-    void knocks_are_whole_messages()
+    void handshake_requests_are_well_formed()
     {
         const QByteArray http = httpOptionsRequest(*parseSvnUrl(u"http://h:81/svn/a%20b"_s));
         QVERIFY(http.startsWith("OPTIONS /svn/a%20b HTTP/1.1\r\nHost: h:81\r\n"));

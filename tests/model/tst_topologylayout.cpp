@@ -139,7 +139,7 @@ class TestTopologyLayout : public QObject {
     Q_OBJECT
 
 private slots:
-    void aSlideHoldsAnyCluster()
+    void large_cluster_fits_on_a_slide()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.nodes += QList<NodePlan>(80, plan.nodes.first());
@@ -160,7 +160,7 @@ private slots:
             QVERIFY2(texts.contains(text), qPrintable(texts.join(u'|')));
     }
 
-    void everyServerHasItsOwnName()
+    void each_service_has_its_own_title_and_label()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.databases.metrics.url = u"jdbc:postgresql://192.0.2.60:5432/metrics"_s;
@@ -171,7 +171,7 @@ private slots:
         QCOMPARE(services[2].chips.value(1).label, u"hadoop2"_s);
     }
 
-    void any_number_of_nodes_data()
+    void layout_is_valid_for_any_number_of_nodes_data()
     {
         QTest::addColumn<int>("count");
         QTest::addColumn<QSizeF>("card");
@@ -191,7 +191,7 @@ private slots:
         QTest::newRow("1000 are tiles") << 1000 << kTile;
     }
 
-    void any_number_of_nodes()
+    void layout_is_valid_for_any_number_of_nodes()
     {
         QFETCH(int, count);
         QFETCH(QSizeF, card);
@@ -209,7 +209,7 @@ private slots:
         QCOMPARE(boxesOf(diagram, BoxKind::Service).size(), 4);
     }
 
-    void any_text_keeps_the_rules_data()
+    void layout_is_valid_for_any_text_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("empty") << QString();
@@ -224,7 +224,7 @@ private slots:
         QTest::newRow("digits") << u"1234567890"_s.repeated(9);
     }
 
-    void any_text_keeps_the_rules()
+    void layout_is_valid_for_any_text()
     {
         QFETCH(QString, text);
         for (const int count : {3, 20, 70}) {
@@ -242,7 +242,7 @@ private slots:
         }
     }
 
-    void any_mix_of_roles_keeps_the_rules()
+    void layout_is_valid_for_any_mix_of_roles()
     {
         ClusterPlan plan = planOf(16);
         for (int i = 0; i < 16; ++i) {
@@ -262,7 +262,7 @@ private slots:
         QCOMPARE(lanes.last(), u"lane:"_s);
     }
 
-    void sample_says_what_it_should()
+    void sample_diagram_has_the_expected_texts()
     {
         const TopologyDiagram diagram = layout(sample());
         QCOMPARE(diagram.bounds.size(), QSizeF(908, 434)); // two columns, four lanes
@@ -365,7 +365,7 @@ private slots:
         QCOMPARE(found, links);
     }
 
-    void issues_go_to_their_box_data()
+    void issues_mark_their_box_data()
     {
         QTest::addColumn<QString>("where");
         QTest::addColumn<QString>("box");
@@ -376,7 +376,7 @@ private slots:
         QTest::newRow("repository") << u"deploymentSync/url"_s << QString(kSubversionBox);
     }
 
-    void issues_go_to_their_box()
+    void issues_mark_their_box()
     {
         QFETCH(QString, where);
         QFETCH(QString, box);

@@ -55,7 +55,7 @@ class TestTopologySvg : public QObject {
     Q_OBJECT
 
 private slots:
-    void well_formed_with_any_text_data()
+    void svg_is_well_formed_with_any_text_data()
     {
         QTest::addColumn<QString>("text");
         QTest::newRow("plain") << u"receiver1"_s;
@@ -70,7 +70,7 @@ private slots:
         QTest::newRow("emoji") << u"\U0001F468\u200d\U0001F469\u200d\U0001F467"_s.repeated(20);
     }
 
-    void well_formed_with_any_text()
+    void svg_is_well_formed_with_any_text()
     {
         QFETCH(QString, text);
         ClusterPlan plan = sample();
@@ -104,7 +104,7 @@ private slots:
 
     void same_plan_gives_the_same_bytes() { QCOMPARE(svgOf(sample()), svgOf(sample())); }
 
-    void title_says_what_it_is()
+    void title_summarises_the_plan_and_its_issues()
     {
         const ClusterPlan plan = sample();
         const QList<Issue> issues{
@@ -142,7 +142,7 @@ private slots:
         QVERIFY(svg.contains("fill=\"#1a6b3c\""));
     }
 
-    void bands_meet_the_edges_of_the_card()
+    void each_card_has_one_stripe_per_role()
     {
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
         const QByteArray svg = svgOf(plan);

@@ -105,8 +105,8 @@ class TestTranslations : public QObject {
     Q_OBJECT
 
 private slots:
-    void translations_fit_where_they_are_put_in_data() { addLanguages(); }
-    void translations_fit_where_they_are_put_in()
+    void translations_are_consistent_with_their_source_texts_data() { addLanguages(); }
+    void translations_are_consistent_with_their_source_texts()
     {
         QFETCH(QString, code);
         const QList<Message> messages = messagesOf(code);
@@ -128,7 +128,7 @@ private slots:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void plural_forms_are_those_of_the_language_data()
+    void plural_form_count_matches_the_language_data()
     {
         QTest::addColumn<QString>("code");
         QTest::addColumn<int>("forms");
@@ -140,7 +140,7 @@ private slots:
                                                                                   : 2);
         }
     }
-    void plural_forms_are_those_of_the_language()
+    void plural_form_count_matches_the_language()
     {
         QFETCH(QString, code);
         QFETCH(int, forms);
@@ -154,7 +154,7 @@ private slots:
         QVERIFY(counted > 20);
     }
 
-    void one_and_many_are_told_apart_data()
+    void plural_form_follows_the_count_data()
     {
         QTest::addColumn<QString>("code");
         QTest::addColumn<int>("count");
@@ -171,7 +171,7 @@ private slots:
         row("pt_BR", 2, u"2 nós"_s);
         row("zh_CN", 3, u"3 个节点"_s);
     }
-    void one_and_many_are_told_apart()
+    void plural_form_follows_the_count()
     {
         QFETCH(QString, code);
         QFETCH(int, count);
@@ -180,7 +180,7 @@ private slots:
         useLanguage(u"en"_s);
     }
 
-    void best_language_is_taken_data()
+    void best_matching_language_is_chosen_data()
     {
         QTest::addColumn<QStringList>("wanted");
         QTest::addColumn<QString>("code");
@@ -194,13 +194,13 @@ private slots:
         QTest::newRow("first choice") << QStringList{u"ar-EG"_s, u"es-MX"_s} << u"ar"_s;
         QTest::newRow("no name") << QStringList{u"../../x"_s} << u"en"_s;
     }
-    void best_language_is_taken()
+    void best_matching_language_is_chosen()
     {
         QFETCH(QStringList, wanted);
         QTEST(languageFor(wanted), "code");
     }
 
-    void values_stand_apart_where_text_runs_to_the_left()
+    void arguments_are_isolated_in_right_to_left_languages()
     {
         const char *source = "%1 and %2 have the same host name, %3";
         useLanguage(u"ar"_s, Values::Isolated);
@@ -217,7 +217,7 @@ private slots:
         QCOMPARE(QCoreApplication::translate("das", source), QString::fromLatin1(source));
     }
 
-    void files_for_others_are_the_same_in_every_language()
+    void generated_files_are_the_same_in_every_language()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         const ProductProfile *profile = profileById(plan.product);

@@ -45,13 +45,13 @@ class TestWithoutHBase : public QObject {
     Q_OBJECT
 
 private slots:
-    void aPlanWithoutHBaseHasNoErrors_data();
-    void aPlanWithoutHBaseHasNoErrors();
-    void everyStoreIsInMySql_data();
-    void everyStoreIsInMySql();
+    void plan_without_hbase_has_no_errors_data();
+    void plan_without_hbase_has_no_errors();
+    void every_record_store_uses_mysql_data();
+    void every_record_store_uses_mysql();
 };
 
-void TestWithoutHBase::aPlanWithoutHBaseHasNoErrors_data()
+void TestWithoutHBase::plan_without_hbase_has_no_errors_data()
 {
     QTest::addColumn<QString>("product");
     QTest::addColumn<Pattern>("pattern");
@@ -61,7 +61,7 @@ void TestWithoutHBase::aPlanWithoutHBaseHasNoErrors_data()
                 << profile.id << pattern;
 }
 
-void TestWithoutHBase::aPlanWithoutHBaseHasNoErrors()
+void TestWithoutHBase::plan_without_hbase_has_no_errors()
 {
     QFETCH(QString, product);
     QFETCH(Pattern, pattern);
@@ -90,7 +90,7 @@ void TestWithoutHBase::aPlanWithoutHBaseHasNoErrors()
         QVERIFY2(!issue.where.startsWith(u"eventStore"_s), qPrintable(issue.message));
 }
 
-void TestWithoutHBase::everyStoreIsInMySql_data()
+void TestWithoutHBase::every_record_store_uses_mysql_data()
 {
     QTest::addColumn<QString>("tree"); // empty: the sample pack
     QTest::addColumn<Pattern>("pattern");
@@ -106,7 +106,7 @@ void TestWithoutHBase::everyStoreIsInMySql_data()
                 << tree << pattern;
 }
 
-void TestWithoutHBase::everyStoreIsInMySql()
+void TestWithoutHBase::every_record_store_uses_mysql()
 {
     QFETCH(QString, tree);
     QFETCH(Pattern, pattern);

@@ -87,13 +87,13 @@ class TestWords : public QObject {
     Q_OBJECT
 
 private slots:
-    void texts_use_the_terms_of_the_field_data()
+    void texts_use_the_standard_terms_data()
     {
         QTest::addColumn<QString>("folder");
         for (const char *folder : {"app", "model", "resources", "wizard"})
             QTest::newRow(folder) << QString::fromLatin1(folder);
     }
-    void texts_use_the_terms_of_the_field()
+    void texts_use_the_standard_terms()
     {
         QFETCH(QString, folder);
         const QStringList texts = textsBelow(folder);
@@ -107,7 +107,7 @@ private slots:
         QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
     }
 
-    void types_have_names_that_one_would_search_for()
+    void type_names_use_the_standard_terms()
     {
         static const QRegularExpression type(u"\\b(?:class|struct) (\\w+)[^;()]*\\{"_s);
         QStringList names;
@@ -126,6 +126,25 @@ private slots:
                  names.filter(QRegularExpression(QString::fromLatin1(old.pattern))))
                 found.append(u"call \"%1\": %2"_s.arg(QString::fromLatin1(old.better), name));
         QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+    }
+
+    void test_functions_are_snake_case()
+    {
+        static const QRegularExpression slotSection(u"(?ms)^private slots:$.*?^(?:\\};|\\w+:$)"_s);
+        static const QRegularExpression function(u"(?m)^    void\\s+(\\w+)\\(\\)"_s);
+        static const QRegularExpression allowed(
+            u"^(?:[a-z0-9_]+|initTestCase(?:_data)?|cleanupTestCase)$"_s);
+        QStringList names;
+        QDirIterator files(test::sourceFolder() + u"/tests"_s, {u"*.cpp"_s}, QDir::Files,
+                           QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            const QString section = slotSection.match(fileText(files.next())).captured();
+            for (const QRegularExpressionMatch &match : function.globalMatch(section))
+                names.append(match.captured(1));
+        }
+        QVERIFY(names.size() > 1000);
+        names.removeIf([](const QString &name) { return allowed.match(name).hasMatch(); });
+        QVERIFY2(names.isEmpty(), qPrintable(u"not snake_case: "_s + names.join(u' ')));
     }
 };
 

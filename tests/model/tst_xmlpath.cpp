@@ -12,7 +12,7 @@ class TestXmlPath : public QObject {
     Q_OBJECT
 
 private slots:
-    void path_is_read()
+    void path_is_parsed()
     {
         const Result<XmlPath> path = parseXmlPath(u"/a/n:b-c.d[@x='1'][y=\"it's\"][.='']/@s:z");
         QVERIFY_OK(path);
@@ -25,14 +25,14 @@ private slots:
         QCOMPARE(*path, expected);
     }
 
-    void path_writes_itself_data()
+    void path_round_trips_through_text_data()
     {
         QTest::addColumn<QString>("text");
         for (const char *text :
              {"/a", "/a/@x", "/a/b[@n='v']/@x", "/a[b='v']/c[.='/x[]']", "/a[b=\"it's\"][c='d']"})
             QTest::newRow(text) << QString::fromLatin1(text);
     }
-    void path_writes_itself()
+    void path_round_trips_through_text()
     {
         QFETCH(const QString, text);
         const Result<XmlPath> path = parseXmlPath(text);
@@ -40,7 +40,7 @@ private slots:
         QCOMPARE(path->text(), text);
     }
 
-    void wrong_path_is_refused_with_its_column_data()
+    void invalid_path_is_refused_with_its_column_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("column");
@@ -59,7 +59,7 @@ private slots:
         QTest::newRow("no value") << u"/a[b]"_s << 5;
         QTest::newRow("blank") << u"/a [b='c']"_s << 3;
     }
-    void wrong_path_is_refused_with_its_column()
+    void invalid_path_is_refused_with_its_column()
     {
         QFETCH(const QString, text);
         QFETCH(const int, column);

@@ -62,7 +62,7 @@ private slots:
         QCOMPARE(second->bytes, first->bytes);
     }
 
-    void what_the_last_zip_holds_gives_the_same_bytes()
+    void reusing_the_previous_zip_gives_the_same_bytes()
     {
         QList<BundleFile> files = someFiles();
         const Result<Zip> fresh = zipOf(files);
@@ -109,7 +109,7 @@ private slots:
         }
     }
 
-    void name_that_stands_twice_is_an_error()
+    void duplicate_name_is_an_error()
     {
         QVERIFY_ERROR(zipOf({{u"a"_s, "1"}, {u"a"_s, "2"}}), u"a: cannot be added to the zip"_s);
     }

@@ -25,7 +25,7 @@ class TestZooKeeperHandshake : public QObject {
     Q_OBJECT
 
 private slots:
-    void the_request_is_what_zookeeper_reads()
+    void connect_request_has_the_zookeeper_wire_format()
     {
         QCOMPARE(zooKeeperConnectRequest(4000).toHex(),
                  QByteArray("0000002d"
@@ -38,7 +38,7 @@ private slots:
                             "00"));
     }
 
-    void sizes_of_answers_are_told_from_other_protocols_data()
+    void response_size_is_read_and_other_protocols_are_rejected_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<int>("expected");
@@ -50,13 +50,13 @@ private slots:
         QTest::newRow("cut") << QByteArray("\0\0\0", 3) << 0;
         QTest::newRow("empty") << QByteArray() << 0;
     }
-    void sizes_of_answers_are_told_from_other_protocols()
+    void response_size_is_read_and_other_protocols_are_rejected()
     {
         QFETCH(const QByteArray, bytes);
         QTEST(int(zooKeeperResponseSize(bytes).value_or(0)), "expected");
     }
 
-    void answers_are_read_data()
+    void session_id_is_parsed_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("isRead");
@@ -69,14 +69,14 @@ private slots:
         QTest::newRow("other version") << answer().replace(0, 1, "\x01") << false;
         QTest::newRow("password of another size") << answer().replace(19, 1, "\x7f") << false;
     }
-    void answers_are_read()
+    void session_id_is_parsed()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const bool, isRead);
         QCOMPARE(zooKeeperSessionId(bytes), isRead ? 0x1234 : 0);
     }
 
-    void states_are_read_data()
+    void server_status_is_parsed_data()
     {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("expected");
@@ -92,7 +92,7 @@ private slots:
         QTest::newRow("a megabyte") << QByteArray(1'000'000, 'M') << u"error"_s;
         QTest::newRow("empty") << QByteArray() << u"error"_s;
     }
-    void states_are_read()
+    void server_status_is_parsed()
     {
         QFETCH(const QByteArray, bytes);
         QFETCH(const QString, expected);
