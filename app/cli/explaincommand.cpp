@@ -16,7 +16,7 @@ void runExplain(CommandContext &context)
         return context.stop(
             ExitUsage, {Text::tr("Unknown rule %1. `das-setup explain` lists all rules.").arg(id)});
     for (const QString &rule : id.isEmpty() ? ruleIds() : QStringList{id}) {
-        const ProductFact *fact = factBehind(rule);
+        const ProductFact *fact = factForRule(rule);
         if (id.isEmpty() || context.wantsJson())
             context.printItem(
                 rule + u'\t' + fact->name,

@@ -12,69 +12,69 @@ namespace {
 
 const Roles kAllRoles = Role::Receiver | Role::Indexer | Role::Analyzer | Role::Dashboard;
 
-Fix customPattern()
+Fix customPatternFix()
 {
     return {Text::tr("Switch to Custom"),
             [](ClusterPlan &plan) { plan.pattern = Pattern::Custom; }};
 }
 
-void productUnsupported(const RuleInput &input, Issues &issues)
+void checkProductSupported(const RuleInput &input, Issues &issues)
 {
     if (input.profile != nullptr)
         return;
     issues.add(u"product"_s, Text::tr("\"%1\" is not supported").arg(input.plan.product),
                Text::tr("DAS Setup does not support this product."),
-               byHand(Text::tr("Choose a supported product")));
+               manualFix(Text::tr("Choose a supported product")));
 }
 
-void patternUnsupported(const RuleInput &input, Issues &issues)
+void checkPatternSupported(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->patterns.isEmpty() ||
         input.profile->patterns.contains(input.plan.pattern))
         return;
-    const Pattern instead = input.profile->patterns.first();
+    const Pattern supportedPattern = input.profile->patterns.first();
     issues.add(u"pattern"_s,
                Text::tr("%1 does not support the pattern %2")
                    .arg(input.profile->title, patternName(input.plan.pattern)),
                Text::tr("Its guides describe other patterns."),
-               {Text::tr("Switch to %1").arg(patternName(instead)),
-                [instead](ClusterPlan &plan) { plan.pattern = instead; }});
+               {Text::tr("Switch to %1").arg(patternName(supportedPattern)),
+                [supportedPattern](ClusterPlan &plan) { plan.pattern = supportedPattern; }});
 }
 
-void sourceMissing(const RuleInput &input, Issues &issues)
+void checkMissingProductPack(const RuleInput &input, Issues &issues)
 {
     if (input.plan.source.isEmpty() && needsPack(input.plan))
         issues.add(u"source"_s, Text::tr("The product pack is missing"),
                    Text::tr("Bundles are created from it."),
-                   byHand(Text::tr("Choose the zip or folder of the product pack")));
+                   manualFix(Text::tr("Choose the zip or folder of the product pack")));
 }
 
-void nodesMissing(const RuleInput &input, Issues &issues)
+void checkMissingNodes(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.isEmpty())
         issues.add(u"nodes"_s, Text::tr("The cluster has no nodes"), {},
-                   byHand(Text::tr("Add the nodes of the cluster")));
+                   manualFix(Text::tr("Add the nodes of the cluster")));
 }
 
-void standalone(const RuleInput &input, Issues &issues)
+void checkStandaloneServer(const RuleInput &input, Issues &issues)
 {
     if (isStandalone(input.plan))
         issues.add(u"nodes"_s, Text::tr("%1 is a standalone server").arg(nodeLabel(input.plan, 0)),
-                   {}, byHand(Text::tr("To create a cluster, add a second node")));
+                   {}, manualFix(Text::tr("To create a cluster, add a second node")));
 }
 
-void singleMember(const RuleInput &input, Issues &issues)
+void checkSingleNodeCluster(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 1 && input.plan.pattern != Pattern::MinimumHa &&
         !isStandalone(input.plan))
         issues.add(
             u"nodes"_s, Text::tr("%1 is the only well-known member").arg(nodeLabel(input.plan, 0)),
-            Text::tr("If it is down, no node can join."), byHand(Text::tr("Add a second node")));
+            Text::tr("If it is down, no node can join."), manualFix(Text::tr("Add a second node")));
 }
 
-/// A node joins through any well-known member that is up; while all of them are down, those that
-/// start make a cluster of their own (facts: clustering, members).
-void wellKnownMemberSingle(const RuleInput &input, Issues &issues)
+/// Reports fewer than two well-known members. A node joins through any running well-known member;
+/// if all of them are down, starting nodes form a separate cluster (facts: clustering, members).
+void checkWellKnownMemberCount(const RuleInput &input, Issues &issues)
 {
     const std::optional<Role> role = input.plan.cluster.wellKnownMembers;
     if (!role || input.plan.nodes.size() < 2 || input.plan.nodesWith(*role).size() > 1)
@@ -86,7 +86,7 @@ void wellKnownMemberSingle(const RuleInput &input, Issues &issues)
                 [](ClusterPlan &plan) { plan.cluster.wellKnownMembers.reset(); }});
 }
 
-void vaultWithoutTool(const RuleInput &input, Issues &issues)
+void checkVaultHasCipherTool(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.secureVault && input.profile != nullptr &&
         !input.profile->traits.cipherTool)
@@ -99,8 +99,9 @@ void vaultWithoutTool(const RuleInput &input, Issues &issues)
              [](ClusterPlan &plan) { plan.cluster.secureVault = false; }});
 }
 
-/// Spark's executors read the datasources again by themselves (facts: vault, spark).
-void vaultExecutors(const RuleInput &input, Issues &issues)
+/// Reports passwords that stay unencrypted on analyzers, because Spark's executors read the
+/// datasource files without Secure Vault (facts: vault, spark).
+void checkPasswordsOutsideVault(const RuleInput &input, Issues &issues)
 {
     if (!input.plan.cluster.secureVault || input.profile == nullptr ||
         !input.profile->traits.cipherTool)
@@ -115,15 +116,15 @@ void vaultExecutors(const RuleInput &input, Issues &issues)
             u"cluster/secureVault"_s,
             Text::tr("On %1, the passwords in %2 are not encrypted").arg(names.join(u", "_s), file),
             Text::tr("In %1, Spark cannot read encrypted passwords.").arg(input.profile->title),
-            byHand(Text::tr("Allow only the server's user to read that file")));
+            manualFix(Text::tr("Allow only the server's user to read that file")));
 }
 
-void memberListsLong(const RuleInput &input, Issues &issues)
+void checkLongMemberLists(const RuleInput &input, Issues &issues)
 {
-    constexpr qsizetype kMany = 50;
+    constexpr qsizetype kLargeClusterSize = 50;
     const qsizetype count = input.plan.nodes.size();
     const qsizetype receivers = input.plan.nodesWith(Role::Receiver).size();
-    if (count <= kMany || input.plan.cluster.wellKnownMembers || receivers < 2 ||
+    if (count <= kLargeClusterSize || input.plan.cluster.wellKnownMembers || receivers < 2 ||
         receivers == count)
         return;
     issues.add(u"nodes"_s,
@@ -134,7 +135,7 @@ void memberListsLong(const RuleInput &input, Issues &issues)
                 [](ClusterPlan &plan) { plan.cluster.wellKnownMembers = Role::Receiver; }});
 }
 
-void roleMissing(const RuleInput &input, Issues &issues)
+void checkMissingRoles(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.isEmpty())
         return;
@@ -142,20 +143,20 @@ void roleMissing(const RuleInput &input, Issues &issues)
         if (input.plan.nodesWith(role).isEmpty())
             issues.add(u"nodes"_s, Text::tr("No node is %1").arg(roleName(role)),
                        Text::tr("The cluster needs every role at least once."),
-                       byHand(Text::tr("Give a node the role %1").arg(roleName(role))));
+                       manualFix(Text::tr("Give a node the role %1").arg(roleName(role))));
 }
 
-void nodeWithoutRole(const RuleInput &input, Issues &issues)
+void checkNodesWithoutRole(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         if (input.plan.nodes[i].roles || input.plan.pattern == Pattern::MinimumHa)
             continue;
         issues.add(nodeKey(i, "roles"_L1), Text::tr("%1 has no role").arg(nodeLabel(input.plan, i)),
-                   Text::tr("It would do nothing."), byHand(Text::tr("Choose a role")));
+                   Text::tr("It would do nothing."), manualFix(Text::tr("Choose a role")));
     }
 }
 
-void oneRoleEach(const RuleInput &input, Issues &issues)
+void checkOneRolePerNode(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::FullyDistributed)
         return;
@@ -164,12 +165,12 @@ void oneRoleEach(const RuleInput &input, Issues &issues)
             issues.add(nodeKey(i, "roles"_L1),
                        Text::tr("%1 has several roles").arg(nodeLabel(input.plan, i)),
                        Text::tr("In a fully distributed cluster, each node has one role."),
-                       customPattern());
+                       customPatternFix());
 }
 
-/// Two of each role for high availability (facts: clustering, patterns); receivers have a rule of
-/// their own.
-void twoOfEach(const RuleInput &input, Issues &issues)
+/// Reports roles that only one node has, because high availability needs two of each
+/// (facts: clustering, patterns). checkSingleReceiver() covers the receivers.
+void checkTwoNodesPerRole(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::FullyDistributed)
         return;
@@ -177,20 +178,20 @@ void twoOfEach(const RuleInput &input, Issues &issues)
         if (input.plan.nodesWith(role).size() == 1)
             issues.add(u"nodes"_s, Text::tr("Only one %1 node").arg(roleName(role)),
                        Text::tr("If it fails, no other node takes over."),
-                       byHand(Text::tr("Add a second %1 node").arg(roleName(role))));
+                       manualFix(Text::tr("Add a second %1 node").arg(roleName(role))));
 }
 
-/// Event processing in HA mode is one active and one passive receiver (facts: event processing, two
-/// receivers).
-void receiverSingle(const RuleInput &input, Issues &issues)
+/// Reports a cluster with only one receiver. High-availability event processing needs one active
+/// and one standby receiver (facts: event processing, two receivers).
+void checkSingleReceiver(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() > 1 && input.plan.nodesWith(Role::Receiver).size() == 1)
         issues.add(u"nodes"_s, Text::tr("Only one receiver node"),
                    Text::tr("If it fails, events are lost."),
-                   byHand(Text::tr("Add a second receiver node")));
+                   manualFix(Text::tr("Add a second receiver node")));
 }
 
-void receiversTooMany(const RuleInput &input, Issues &issues)
+void checkTooManyReceivers(const RuleInput &input, Issues &issues)
 {
     const QList<NodePlan> receivers = input.plan.nodesWith(Role::Receiver);
     if (receivers.size() > 2)
@@ -200,35 +201,35 @@ void receiversTooMany(const RuleInput &input, Issues &issues)
             Text::tr("%1 and %2 process events in HA mode. The other receivers publish each event "
                      "again.")
                 .arg(receivers[0].id, receivers[1].id),
-            byHand(Text::tr("Use two receivers, or do not deploy real-time plans")));
+            manualFix(Text::tr("Use two receivers, or do not deploy real-time plans")));
 }
 
-/// Every pack has shardCount 6 in analytics-config.xml, and it is fixed after the first start
-/// (facts: event store, shards).
-void indexersTooMany(const RuleInput &input, Issues &issues)
+/// Reports more indexers than index shards. Every product pack sets shardCount to 6 in
+/// analytics-config.xml, and it cannot change after the first start (facts: event store, shards).
+void checkTooManyIndexers(const RuleInput &input, Issues &issues)
 {
-    constexpr qsizetype kShards = 6;
+    constexpr qsizetype kShardCount = 6;
     const qsizetype indexers = input.plan.nodesWith(Role::Indexer).size();
-    if (indexers > kShards)
-        issues.add(u"nodes"_s, Text::tr("%1 indexers for %2 shards").arg(indexers).arg(kShards),
+    if (indexers > kShardCount)
+        issues.add(u"nodes"_s, Text::tr("%1 indexers for %2 shards").arg(indexers).arg(kShardCount),
                    Text::tr("Indexers without a shard are idle. The number of shards cannot "
                             "change after the first start."),
-                   byHand(Text::tr("Use %1 indexers, or increase shardCount in "
-                                   "analytics-config.xml of the product pack")
-                              .arg(kShards)));
+                   manualFix(Text::tr("Use %1 indexers, or increase shardCount in "
+                                      "analytics-config.xml of the product pack")
+                                 .arg(kShardCount)));
 }
 
-void minimumHaNodes(const RuleInput &input, Issues &issues)
+void checkMinimumHaNodeCount(const RuleInput &input, Issues &issues)
 {
     const qsizetype count = input.plan.nodes.size();
     if (input.plan.pattern == Pattern::MinimumHa && count != 0 && count != 2)
         issues.add(u"pattern"_s,
                    Text::tr("Minimum high availability needs exactly two nodes; this plan has %1")
                        .arg(count),
-                   {}, customPattern());
+                   {}, customPatternFix());
 }
 
-void minimumHaRoles(const RuleInput &input, Issues &issues)
+void checkMinimumHaRoles(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern != Pattern::MinimumHa)
         return;
@@ -241,39 +242,39 @@ void minimumHaRoles(const RuleInput &input, Issues &issues)
                                [](NodePlan &node) { node.roles = kAllRoles; }));
 }
 
-void splitBrain(const RuleInput &input, Issues &issues)
+void checkSplitBrainRisk(const RuleInput &input, Issues &issues)
 {
     if (input.plan.pattern == Pattern::MinimumHa && input.plan.nodes.size() == 2 &&
         std::ranges::none_of(input.packs.homes, &PackSurvey::hasQuorum))
         issues.add(u"pattern"_s, Text::tr("Two nodes risk a split brain"),
                    Text::tr("If the network between them fails, both become active and publish "
                             "each event twice."),
-                   byHand(Text::tr("Restart one of them after a network failure")));
+                   manualFix(Text::tr("Restart one of them after a network failure")));
 }
 
-/// The pack of EI Analytics holds the integrator too, which keeps the ports without an offset
-/// (facts: ports, port offset).
-void offsetBelowStock(const RuleInput &input, Issues &issues)
+/// Reports a port offset below the default of EI Analytics. Its product pack also contains the
+/// integrator server, which uses the ports without an offset (facts: ports, port offset).
+void checkOffsetBelowDefault(const RuleInput &input, Issues &issues)
 {
     if (input.profile == nullptr || input.profile->analyticsFolder().isEmpty())
         return;
-    const int stock = input.profile->traits.portOffset;
+    const int defaultOffset = input.profile->traits.portOffset;
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const int offset = input.plan.nodes[i].portOffset;
-        if (offset < 0 || offset >= stock)
+        if (offset < 0 || offset >= defaultOffset)
             continue;
         issues.add(
             nodeKey(i, "portOffset"_L1),
             Text::tr("%1 uses the ports of the integrator").arg(nodeLabel(input.plan, i)),
             Text::tr(
                 "The product pack has port offset %1, so that both servers can run on one host.")
-                .arg(stock),
-            nodeFix(Text::tr("Use port offset %1").arg(stock), i,
-                    [stock](NodePlan &node) { node.portOffset = stock; }));
+                .arg(defaultOffset),
+            nodeFix(Text::tr("Use port offset %1").arg(defaultOffset), i,
+                    [defaultOffset](NodePlan &node) { node.portOffset = defaultOffset; }));
     }
 }
 
-void domainEmpty(const RuleInput &input, Issues &issues)
+void checkMissingDomain(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.domain.isEmpty())
         issues.add(u"cluster/domain"_s, Text::tr("The cluster domain is missing"),
@@ -282,7 +283,7 @@ void domainEmpty(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.cluster.domain = u"wso2.das.domain"_s; }});
 }
 
-void domainBlanks(const RuleInput &input, Issues &issues)
+void checkSpacesInDomain(const RuleInput &input, Issues &issues)
 {
     const QString domain = input.plan.cluster.domain.trimmed();
     if (std::ranges::any_of(domain, [](QChar c) { return c.isSpace(); }))
@@ -294,31 +295,34 @@ void domainBlanks(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kClusterRules[] = {
-    {"product.unsupported", Severity::Error, productUnsupported, "versions, later products"},
-    {"pattern.unsupported", Severity::Error, patternUnsupported, "clustering, patterns"},
-    {"source.missing", Severity::Hint, sourceMissing, "versions, product packs"},
-    {"cluster.nodes.missing", Severity::Error, nodesMissing, "clustering, roles"},
-    {"cluster.standalone", Severity::Hint, standalone, "clustering, members"},
-    {"cluster.member.single", Severity::Warning, singleMember, "clustering, members"},
-    {"cluster.members.single", Severity::Warning, wellKnownMemberSingle, "clustering, members"},
-    {"cluster.members.many", Severity::Hint, memberListsLong, "clustering, members"},
-    {"cluster.vault.no-tool", Severity::Error, vaultWithoutTool, "vault, ciphertool.sh"},
-    {"cluster.vault.executors", Severity::Hint, vaultExecutors, "vault, spark"},
-    {"cluster.role.missing", Severity::Error, roleMissing, "clustering, roles"},
-    {"node.roles.missing", Severity::Error, nodeWithoutRole, "clustering, roles"},
-    {"pattern.fully-distributed.one-role", Severity::Error, oneRoleEach, "clustering, patterns"},
-    {"pattern.fully-distributed.two-each", Severity::Hint, twoOfEach, "clustering, patterns"},
-    {"cluster.receiver.single", Severity::Warning, receiverSingle,
+    {"product.unsupported", Severity::Error, checkProductSupported, "versions, later products"},
+    {"pattern.unsupported", Severity::Error, checkPatternSupported, "clustering, patterns"},
+    {"source.missing", Severity::Hint, checkMissingProductPack, "versions, product packs"},
+    {"cluster.nodes.missing", Severity::Error, checkMissingNodes, "clustering, roles"},
+    {"cluster.standalone", Severity::Hint, checkStandaloneServer, "clustering, members"},
+    {"cluster.member.single", Severity::Warning, checkSingleNodeCluster, "clustering, members"},
+    {"cluster.members.single", Severity::Warning, checkWellKnownMemberCount, "clustering, members"},
+    {"cluster.members.many", Severity::Hint, checkLongMemberLists, "clustering, members"},
+    {"cluster.vault.no-tool", Severity::Error, checkVaultHasCipherTool, "vault, ciphertool.sh"},
+    {"cluster.vault.executors", Severity::Hint, checkPasswordsOutsideVault, "vault, spark"},
+    {"cluster.role.missing", Severity::Error, checkMissingRoles, "clustering, roles"},
+    {"node.roles.missing", Severity::Error, checkNodesWithoutRole, "clustering, roles"},
+    {"pattern.fully-distributed.one-role", Severity::Error, checkOneRolePerNode,
+     "clustering, patterns"},
+    {"pattern.fully-distributed.two-each", Severity::Hint, checkTwoNodesPerRole,
+     "clustering, patterns"},
+    {"cluster.receiver.single", Severity::Warning, checkSingleReceiver,
      "event processing, two receivers"},
-    {"cluster.receiver.too-many", Severity::Warning, receiversTooMany,
+    {"cluster.receiver.too-many", Severity::Warning, checkTooManyReceivers,
      "event processing, two receivers"},
-    {"cluster.indexer.too-many", Severity::Warning, indexersTooMany, "event store, shards"},
-    {"pattern.minimum-ha.nodes", Severity::Error, minimumHaNodes, "clustering, patterns"},
-    {"pattern.minimum-ha.roles", Severity::Error, minimumHaRoles, "clustering, patterns"},
-    {"pattern.minimum-ha.split-brain", Severity::Hint, splitBrain, "clustering, split brain"},
-    {"node.offset.below-stock", Severity::Warning, offsetBelowStock, "ports, port offset"},
-    {"cluster.domain.empty", Severity::Error, domainEmpty, "clustering, domain"},
-    {"cluster.domain.blanks", Severity::Warning, domainBlanks, "clustering, domain"},
+    {"cluster.indexer.too-many", Severity::Warning, checkTooManyIndexers, "event store, shards"},
+    {"pattern.minimum-ha.nodes", Severity::Error, checkMinimumHaNodeCount, "clustering, patterns"},
+    {"pattern.minimum-ha.roles", Severity::Error, checkMinimumHaRoles, "clustering, patterns"},
+    {"pattern.minimum-ha.split-brain", Severity::Hint, checkSplitBrainRisk,
+     "clustering, split brain"},
+    {"node.offset.below-stock", Severity::Warning, checkOffsetBelowDefault, "ports, port offset"},
+    {"cluster.domain.empty", Severity::Error, checkMissingDomain, "clustering, domain"},
+    {"cluster.domain.blanks", Severity::Warning, checkSpacesInDomain, "clustering, domain"},
 };
 
 } // namespace

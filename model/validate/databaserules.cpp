@@ -7,22 +7,22 @@ namespace das {
 
 namespace {
 
-Fix useUsualName(const SharedDatabase &database)
+Fix defaultDatabaseNameFix(const SharedDatabase &database)
 {
     return {Text::tr("Use %1").arg(database.defaultName), [&database](ClusterPlan &plan) {
                 (plan.databases.*database.member).name = database.defaultName;
             }};
 }
 
-/// What only a cluster needs: a standalone server may keep its databases in files.
+/// Runs `check` only for a cluster, because a standalone server may keep its embedded databases.
 template <void (*check)(const RuleInput &input, Issues &issues)>
-void inCluster(const RuleInput &input, Issues &issues)
+void onlyInCluster(const RuleInput &input, Issues &issues)
 {
     if (!isStandalone(input.plan))
         check(input, issues);
 }
 
-void nameMissing(const RuleInput &input, Issues &issues)
+void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
         if (!database.holdsEvents && database.isNeededBy(input.plan) &&
@@ -33,10 +33,10 @@ void nameMissing(const RuleInput &input, Issues &issues)
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
                             : Text::tr("All nodes share it, so it must be on %1."))
                            .arg(input.plan.connection().type->title),
-                       useUsualName(database));
+                       defaultDatabaseNameFix(database));
 }
 
-void eventStoreMissing(const RuleInput &input, Issues &issues)
+void checkMissingEventStoreDatabase(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
         if (database.holdsEvents && database.isNeededBy(input.plan) &&
@@ -44,10 +44,10 @@ void eventStoreMissing(const RuleInput &input, Issues &issues)
             issues.add(
                 database.nameKey(), Text::tr("The database of the event store is missing"),
                 Text::tr("By default, it is a file on each node that other nodes cannot read."),
-                useUsualName(database));
+                defaultDatabaseNameFix(database));
 }
 
-void nameInvalid(const RuleInput &input, Issues &issues)
+void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases()) {
         const QString name = (input.plan.databases.*database.member).name;
@@ -55,11 +55,11 @@ void nameInvalid(const RuleInput &input, Issues &issues)
             continue;
         issues.add(database.nameKey(), Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
-                   useUsualName(database));
+                   defaultDatabaseNameFix(database));
     }
 }
 
-void sharedIsEmbedded(const RuleInput &input, Issues &issues)
+void checkEmbeddedSharedDatabases(const RuleInput &input, Issues &issues)
 {
     for (const SharedDatabase &database : sharedDatabases())
         if ((input.plan.databases.*database.member).isEmbedded &&
@@ -73,9 +73,9 @@ void sharedIsEmbedded(const RuleInput &input, Issues &issues)
                  }});
 }
 
-/// Users and registry in one database do no harm; still the guides part them (facts: databases,
-/// purposes).
-void nameShared(const RuleInput &input, Issues &issues)
+/// Reports two purposes that use the same database. This works, for example for users and registry,
+/// but WSO2's guides keep them separate (facts: databases, purposes).
+void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
 {
     const QStringList names = sharedDatabaseNames(input.plan);
     const auto database = [](qsizetype index) -> const SharedDatabase & {
@@ -93,30 +93,32 @@ void nameShared(const RuleInput &input, Issues &issues)
                    Text::tr("%1 and %2 use the same database, %3")
                        .arg(database(i).key, database(j).key, names[j]),
                    Text::tr("You cannot back up or move them separately."),
-                   byHand(Text::tr("Use separate databases only for a new cluster")));
+                   manualFix(Text::tr("Use separate databases only for a new cluster")));
     }
 }
 
-void configPathShared(const RuleInput &input, Issues &issues)
+void checkConfigRegistryPath(const RuleInput &input, Issues &issues)
 {
-    const QString usual = defaultConfigPath(input.plan.product);
-    if (!usual.isEmpty() && input.plan.registry.configPath.isEmpty())
+    const QString defaultPath = defaultConfigPath(input.plan.product);
+    if (!defaultPath.isEmpty() && input.plan.registry.configPath.isEmpty())
         issues.add(u"registry/configPath"_s,
                    Text::tr("The config registry of the nodes is mounted at /_system/config"),
                    Text::tr("The product that sends the events uses the same path. They would "
                             "overwrite each other's data."),
-                   {Text::tr("Use %1").arg(usual),
-                    [usual](ClusterPlan &plan) { plan.registry.configPath = usual; }});
+                   {Text::tr("Use %1").arg(defaultPath),
+                    [defaultPath](ClusterPlan &plan) { plan.registry.configPath = defaultPath; }});
 }
 
 constexpr Rule kDatabaseRules[] = {
-    {"database.name.missing", Severity::Error, inCluster<nameMissing>, "databases, purposes"},
-    {"database.event-store.missing", Severity::Error, inCluster<eventStoreMissing>,
+    {"database.name.missing", Severity::Error, onlyInCluster<checkMissingDatabaseNames>,
      "databases, purposes"},
-    {"database.embedded", Severity::Error, inCluster<sharedIsEmbedded>, "databases, purposes"},
-    {"database.name.invalid", Severity::Error, nameInvalid, "databases, jdbc url"},
-    {"database.name.shared", Severity::Hint, nameShared, "databases, purposes"},
-    {"registry.config-path", Severity::Hint, configPathShared, "registry, config registry"},
+    {"database.event-store.missing", Severity::Error, onlyInCluster<checkMissingEventStoreDatabase>,
+     "databases, purposes"},
+    {"database.embedded", Severity::Error, onlyInCluster<checkEmbeddedSharedDatabases>,
+     "databases, purposes"},
+    {"database.name.invalid", Severity::Error, checkInvalidDatabaseNames, "databases, jdbc url"},
+    {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},
+    {"registry.config-path", Severity::Hint, checkConfigRegistryPath, "registry, config registry"},
 };
 
 } // namespace

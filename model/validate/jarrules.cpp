@@ -10,8 +10,9 @@ namespace das {
 
 namespace {
 
-/// The best jar of a kind that lies on this machine; nullptr if there is none.
-const JarSurvey *jarAround(const RuleInput &input, JarKind kind)
+/// Returns the best jar of `kind` found on this computer, or nullptr if there is none. An SVNKit
+/// jar qualifies only if it is an OSGi bundle.
+const JarSurvey *findLocalJar(const RuleInput &input, JarKind kind)
 {
     const QList<JarSurvey> &jars = input.packs.jars.around;
     const auto found = std::ranges::find_if(jars, [kind](const JarSurvey &jar) {
@@ -20,16 +21,16 @@ const JarSurvey *jarAround(const RuleInput &input, JarKind kind)
     return found == jars.end() ? nullptr : &*found;
 }
 
-const JarSurvey *driverAround(const RuleInput &input, const DatabaseType &type)
+const JarSurvey *findLocalDriver(const RuleInput &input, const DatabaseType &type)
 {
     if (isMySql(type))
-        return jarAround(input, JarKind::ConnectorJ);
+        return findLocalJar(input, JarKind::ConnectorJ);
     const QList<JarSurvey> &jars = input.packs.jars.around;
     const auto found = std::ranges::find(jars, QString(type.download.name), &JarSurvey::name);
     return found == jars.end() ? nullptr : &*found;
 }
 
-void driverIsNone(const RuleInput &input, Issues &issues)
+void checkJarIsMySqlDriver(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections) {
         const JarSurvey jar = input.jar(connection.driverJar);
@@ -41,8 +42,9 @@ void driverIsNone(const RuleInput &input, Issues &issues)
     }
 }
 
-/// The kernel leaves a jar out whose manifest names no bundle, and synchronizes nothing then.
-void clientIsNoBundle(const RuleInput &input, Issues &issues)
+/// Reports an SVNKit jar whose manifest does not declare an OSGi bundle. The Carbon kernel ignores
+/// such a jar, and artifacts are then not synchronized.
+void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
         return;
@@ -56,13 +58,14 @@ void clientIsNoBundle(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Else only writing would tell.
-void jarUnreadable(const RuleInput &input, Issues &issues)
+/// Reports jars that cannot be read. Without this rule, the error would appear only when the jars
+/// are copied to a node bundle or an installation folder.
+void checkUnreadableJars(const RuleInput &input, Issues &issues)
 {
-    const auto check = [&](const QString &where, const QString &path, const Fix &fix) {
+    const auto check = [&](const QString &planKey, const QString &path, const Fix &fix) {
         const auto jar = input.packs.jars.named.constFind(path);
         if (!path.isEmpty() && jar != input.packs.jars.named.constEnd() && !jar->wasRead)
-            issues.add(where, Text::tr("%1 cannot be read").arg(path),
+            issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), fix);
     };
     for (const DatabaseConnection &connection : input.plan.connections)
@@ -75,9 +78,9 @@ void jarUnreadable(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kJarRules[] = {
-    {"jar.unreadable", Severity::Warning, jarUnreadable, "databases, drivers"},
-    {"mysql.driver-jar.not-a-driver", Severity::Error, driverIsNone, "databases, drivers"},
-    {"sync.client-jars.no-bundle", Severity::Error, clientIsNoBundle,
+    {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers"},
+    {"mysql.driver-jar.not-a-driver", Severity::Error, checkJarIsMySqlDriver, "databases, drivers"},
+    {"sync.client-jars.no-bundle", Severity::Error, checkSvnKitIsOsgiBundle,
      "subversion, client libraries"},
 };
 
@@ -85,20 +88,21 @@ constexpr Rule kJarRules[] = {
 
 Fix driverFix(const RuleInput &input, const DatabaseConnection &connection)
 {
-    const JarSurvey *jar = driverAround(input, *connection.type);
+    const JarSurvey *jar = findLocalDriver(input, *connection.type);
     if (jar == nullptr) {
         const JarSource &source = connection.type->download;
-        return byHand(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
-                          .arg(source.name, source.artifact));
+        return manualFix(Text::tr("Get %1 (%2) with \"Download jars\", or with bundle --fetch-jars")
+                             .arg(source.name, source.artifact));
     }
-    return {Text::tr("Use %1").arg(jar->path), [name = connection.name, path = jar->path,
-                                                isNew = jar->isNewConnectorJ()](ClusterPlan &plan) {
+    return {Text::tr("Use %1").arg(jar->path),
+            [name = connection.name, path = jar->path,
+             isNewConnectorJ = jar->isNewConnectorJ()](ClusterPlan &plan) {
                 const auto changed =
                     std::ranges::find(plan.connections, name, &DatabaseConnection::name);
                 if (changed == plan.connections.end())
                     return;
                 changed->driverJar = path;
-                changed->driverClass = changed->type->driverClasses[isNew ? 1 : 0];
+                changed->driverClass = changed->type->driverClasses[isNewConnectorJ ? 1 : 0];
             }};
 }
 
@@ -106,14 +110,15 @@ Fix svnClientFix(const RuleInput &input)
 {
     QStringList jars;
     for (const JarKind kind : {JarKind::SvnKit, JarKind::Trilead}) {
-        if (const JarSurvey *jar = jarAround(input, kind))
+        if (const JarSurvey *jar = findLocalJar(input, kind))
             jars.append(jar->path);
     }
-    const QList<JarSurvey> &around = input.packs.jars.around;
-    for (const JarSource &part : missingSvnJars(jars)) {
-        const auto found = std::ranges::find(around, QString(part.name), &JarSurvey::name);
-        if (found == around.end())
-            return byHand(Text::tr("Get them with \"Download jars\", or with bundle --fetch-jars"));
+    const QList<JarSurvey> &localJars = input.packs.jars.around;
+    for (const JarSource &missingJar : missingSvnJars(jars)) {
+        const auto found = std::ranges::find(localJars, QString(missingJar.name), &JarSurvey::name);
+        if (found == localJars.end())
+            return manualFix(
+                Text::tr("Get them with \"Download jars\", or with bundle --fetch-jars"));
         jars.append(found->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),

@@ -14,18 +14,20 @@ namespace das {
 
 namespace {
 
-/// One of the plan's connections, as rules look at it.
-struct Server {
+/// The context of a rule that checks a single database connection.
+struct ConnectionContext {
     const RuleInput &input;
     const DatabaseConnection &connection;
     Issues &issues;
 
     JarSurvey driver() const { return input.jar(connection.driverJar); }
-    void add(QLatin1StringView value, const QString &message, const QString &detail, Fix fix) const
+    void addIssue(QLatin1StringView settingKey, const QString &message, const QString &detail,
+                  Fix fix) const
     {
-        issues.add(connectionKey(connection, value), message, detail, std::move(fix));
+        issues.add(connectionKey(connection, settingKey), message, detail, std::move(fix));
     }
-    /// A correction that does nothing once the connection is gone.
+    /// Returns a fix that calls `apply` on this connection. The fix does nothing if the connection
+    /// has been removed from the plan.
     Fix fix(const QString &label, const std::function<void(DatabaseConnection &)> &apply) const
     {
         return {label, [name = connection.name, apply](ClusterPlan &plan) {
@@ -36,424 +38,461 @@ struct Server {
     }
 };
 
-template <void (*check)(const Server &at)>
-void eachConnection(const RuleInput &input, Issues &issues)
+template <void (*check)(const ConnectionContext &context)>
+void checkEachConnection(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections)
         check({input, connection, issues});
 }
 
-template <void (*check)(const Server &at)>
-void eachMySql(const RuleInput &input, Issues &issues)
+template <void (*check)(const ConnectionContext &context)>
+void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : input.plan.connections)
         if (isMySql(*connection.type) && unsupportedScheme(input.plan, connection).isEmpty())
             check({input, connection, issues});
 }
 
-/// The shared databases that the plan needs on it.
-QList<Database> sharedOn(const Server &at)
+/// Returns the shared databases that the plan needs on the connection's server.
+QList<Database> sharedDatabasesOnConnection(const ConnectionContext &context)
 {
     QList<Database> databases;
     for (const SharedDatabase &shared : sharedDatabases()) {
-        const Database &database = at.input.plan.databases.*shared.member;
-        if (shared.isNeededBy(at.input.plan) &&
-            &at.input.plan.connectionOf(database) == &at.connection)
+        const Database &database = context.input.plan.databases.*shared.member;
+        if (shared.isNeededBy(context.input.plan) &&
+            &context.input.plan.connectionOf(database) == &context.connection)
             databases.append(database);
     }
     return databases;
 }
 
-/// Whether a database is on it that gives no URL of its own.
-bool needsHost(const Server &at)
+/// Returns true if at least one database builds its JDBC URL from the connection's host.
+bool needsHost(const ConnectionContext &context)
 {
-    const ClusterPlan &plan = at.input.plan;
+    const ClusterPlan &plan = context.input.plan;
     const Database &local = plan.databases.local;
-    const bool haveOwnUrls =
+    const bool allNodesHaveOwnUrl =
         !plan.nodes.isEmpty() &&
         std::ranges::none_of(plan.nodes, &QString::isEmpty, &NodePlan::databaseUrl);
-    if (!local.isEmbedded && !local.connection.isEmpty() && !haveOwnUrls &&
-        &plan.connectionOf(local) == &at.connection)
+    if (!local.isEmbedded && !local.connection.isEmpty() && !allNodesHaveOwnUrl &&
+        &plan.connectionOf(local) == &context.connection)
         return true;
-    return std::ranges::any_of(sharedOn(at), &QString::isEmpty, &Database::url);
+    return std::ranges::any_of(sharedDatabasesOnConnection(context), &QString::isEmpty,
+                               &Database::url);
 }
 
-const QLatin1StringView kOldClass{"com.mysql.jdbc.Driver"};
-const QLatin1StringView kNewClass{"com.mysql.cj.jdbc.Driver"};
+const QLatin1StringView kConnectorJ5Class{"com.mysql.jdbc.Driver"};
+const QLatin1StringView kConnectorJ8Class{"com.mysql.cj.jdbc.Driver"};
 const QLatin1StringView kMariaDbClass{"org.mariadb.jdbc.Driver"};
 
-Fix useClass(const Server &at, QLatin1StringView name)
+Fix driverClassFix(const ConnectionContext &context, QLatin1StringView name)
 {
-    return at.fix(Text::tr("Use %1").arg(name),
-                  [name](DatabaseConnection &changed) { changed.driverClass = name; });
+    return context.fix(Text::tr("Use %1").arg(name),
+                       [name](DatabaseConnection &changed) { changed.driverClass = name; });
 }
 
-void kindUnsupported(const Server &at)
+void checkUnsupportedServerType(const ConnectionContext &context)
 {
-    if (const QString scheme = unsupportedScheme(at.input.plan, at.connection); !scheme.isEmpty())
-        at.add("type"_L1, Text::tr("DAS Setup does not manage %1 databases").arg(scheme), {},
-               byHand(Text::tr("For a new node, create its tables and add the driver by hand")));
+    if (const QString scheme = unsupportedScheme(context.input.plan, context.connection);
+        !scheme.isEmpty())
+        context.addIssue(
+            "type"_L1, Text::tr("DAS Setup does not manage %1 databases").arg(scheme), {},
+            manualFix(Text::tr("For a new node, create its tables and add the driver by hand")));
 }
 
-void hostMissing(const Server &at)
+void checkMissingDatabaseHost(const ConnectionContext &context)
 {
-    if (at.connection.host.isEmpty() && at.connection.url.isEmpty() && needsHost(at))
-        at.add("host"_L1, Text::tr("The %1 host is missing").arg(at.connection.type->title), {},
-               byHand(Text::tr("Enter the host name or address of the database server")));
+    if (context.connection.host.isEmpty() && context.connection.url.isEmpty() && needsHost(context))
+        context.addIssue(
+            "host"_L1, Text::tr("The %1 host is missing").arg(context.connection.type->title), {},
+            manualFix(Text::tr("Enter the host name or address of the database server")));
 }
 
-void hostInvalid(const Server &at)
+void checkInvalidDatabaseHost(const ConnectionContext &context)
 {
-    const QString host = at.connection.host.trimmed();
-    const QList<DatabaseHost> hosts = hostsOf(at.connection);
+    const QString host = context.connection.host.trimmed();
+    const QList<DatabaseHost> hosts = hostsOf(context.connection);
     if (host.isEmpty() || std::ranges::all_of(hosts, isHostName, &DatabaseHost::name))
         return;
     static const QRegularExpression url(
         u"\\A(?:jdbc:)?(?:\\w+://)?([A-Za-z0-9.-]+)(?::(\\d{1,5}))?(?:/.*)?\\z"_s);
     const QRegularExpressionMatch match = url.match(host);
-    Fix fix = byHand(Text::tr("Enter only the host"));
+    Fix fix = manualFix(Text::tr("Enter only the host"));
     if (match.hasMatch() && isHostName(match.captured(1))) {
         const QString name = match.captured(1);
         const int port = match.captured(2).toInt();
-        fix = at.fix(Text::tr("Use %1").arg(name), [name, port](DatabaseConnection &changed) {
+        fix = context.fix(Text::tr("Use %1").arg(name), [name, port](DatabaseConnection &changed) {
             changed.host = name;
             if (isPort(port))
                 changed.port = port;
         });
     }
-    at.add("host"_L1, Text::tr("\"%1\" is not a valid host").arg(host),
-           Text::tr("Enter a host name or an IP address, without a port."), fix);
+    context.addIssue("host"_L1, Text::tr("\"%1\" is not a valid host").arg(host),
+                     Text::tr("Enter a host name or an IP address, without a port."), fix);
 }
 
-void hostUnused(const Server &at)
+void checkUnusedDatabaseHost(const ConnectionContext &context)
 {
-    const ClusterPlan &plan = at.input.plan;
-    if (at.connection.url.isEmpty() && needsHost(at))
+    const ClusterPlan &plan = context.input.plan;
+    if (context.connection.url.isEmpty() && needsHost(context))
         return;
-    const QString host = at.connection.host.section(u',', 0, 0).section(u':', 0, 0).trimmed();
+    const QString host = context.connection.host.section(u',', 0, 0).section(u':', 0, 0).trimmed();
     QStringList urls;
-    for (const Database &database : sharedOn(at))
+    for (const Database &database : sharedDatabasesOnConnection(context))
         urls.append(jdbcUrl(plan, database));
     if (!urls.isEmpty() && urls.filter(host).isEmpty())
-        at.add("host"_L1, Text::tr("The host %1 is not used").arg(host),
-               Text::tr("The databases have JDBC URLs of their own."),
-               byHand(Text::tr("Change the host in those URLs")));
+        context.addIssue("host"_L1, Text::tr("The host %1 is not used").arg(host),
+                         Text::tr("The databases have JDBC URLs of their own."),
+                         manualFix(Text::tr("Change the host in those URLs")));
 }
 
-/// Only the URLs of MySQL and PostgreSQL take a list (facts: databases, several hosts).
-void hostsDropped(const Server &at)
+/// Reports failover hosts that the JDBC URL would drop. Only MySQL and PostgreSQL URLs accept a
+/// list of hosts (facts: databases, several hosts).
+void checkIgnoredFailoverHosts(const ConnectionContext &context)
 {
-    const QList<DatabaseHost> hosts = hostsOf(at.connection);
-    if (hosts.size() > 1 && at.connection.url.isEmpty() &&
-        !at.connection.type->failoverKeyword.isEmpty())
-        at.add("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
-               byHand(Text::tr("Enter one host, or a JDBC URL with %1")
-                          .arg(at.connection.type->failoverKeyword)));
+    const QList<DatabaseHost> hosts = hostsOf(context.connection);
+    if (hosts.size() > 1 && context.connection.url.isEmpty() &&
+        !context.connection.type->failoverKeyword.isEmpty())
+        context.addIssue("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
+                         manualFix(Text::tr("Enter one host, or a JDBC URL with %1")
+                                       .arg(context.connection.type->failoverKeyword)));
 }
 
-/// From 10.2 on, Microsoft's driver refuses the certificate that SQL Server comes with (facts:
-/// databases, sql server).
-void encryptionUnset(const Server &at)
+/// Reports SQL Server URLs without an "encrypt" parameter. From version 10.2 on, Microsoft's driver
+/// rejects the server's default self-signed certificate (facts: databases, sql server).
+void checkSqlServerEncryption(const ConnectionContext &context)
 {
-    const auto leavesItOpen = [&at](const Database &database) {
-        return !jdbcUrl(at.input.plan, database).contains("encrypt="_L1, Qt::CaseInsensitive);
+    const auto lacksEncryptParameter = [&context](const Database &database) {
+        return !jdbcUrl(context.input.plan, database).contains("encrypt="_L1, Qt::CaseInsensitive);
     };
-    if (at.connection.type->name != "sqlserver"_L1 || at.driver().version < QVersionNumber(10, 2) ||
-        std::ranges::none_of(sharedOn(at), leavesItOpen))
+    if (context.connection.type->name != "sqlserver"_L1 ||
+        context.driver().version < QVersionNumber(10, 2) ||
+        std::ranges::none_of(sharedDatabasesOnConnection(context), lacksEncryptParameter))
         return;
-    at.add("urlOptions"_L1, Text::tr("%1 rejects self-signed certificates").arg(at.driver().name()),
-           {}, byHand(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));
+    context.addIssue("urlOptions"_L1,
+                     Text::tr("%1 rejects self-signed certificates").arg(context.driver().name()),
+                     {}, manualFix(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));
 }
 
-void hostLoopback(const Server &at)
+void checkLoopbackDatabaseHost(const ConnectionContext &context)
 {
-    QSet<QString> machines;
-    for (const NodePlan &node : at.input.plan.nodes)
-        machines.insert(node.ip.trimmed());
-    if (machines.size() > 1 && isLoopback(at.connection.host.trimmed()))
-        at.add("host"_L1, Text::tr("%1 is a different host on each node").arg(at.connection.host),
-               Text::tr("The nodes run on several hosts and share one %1 server.")
-                   .arg(at.connection.type->title),
-               byHand(Text::tr("Enter the server's address, as seen from the nodes")));
+    QSet<QString> nodeAddresses;
+    for (const NodePlan &node : context.input.plan.nodes)
+        nodeAddresses.insert(node.ip.trimmed());
+    if (nodeAddresses.size() > 1 && isLoopback(context.connection.host.trimmed()))
+        context.addIssue(
+            "host"_L1, Text::tr("%1 is a different host on each node").arg(context.connection.host),
+            Text::tr("The nodes run on several hosts and share one %1 server.")
+                .arg(context.connection.type->title),
+            manualFix(Text::tr("Enter the server's address, as seen from the nodes")));
 }
 
-void portRange(const Server &at)
+void checkDatabasePortRange(const ConnectionContext &context)
 {
-    if (!isPort(at.connection.port))
-        at.add("port"_L1, Text::tr("%1 is not a valid port").arg(at.connection.port),
-               Text::tr("Enter a port from 1 to 65535."),
-               at.fix(Text::tr("Use %1").arg(at.connection.type->port),
-                      [](DatabaseConnection &changed) { changed.port = changed.type->port; }));
+    if (!isPort(context.connection.port))
+        context.addIssue(
+            "port"_L1, Text::tr("%1 is not a valid port").arg(context.connection.port),
+            Text::tr("Enter a port from 1 to 65535."),
+            context.fix(Text::tr("Use %1").arg(context.connection.type->port),
+                        [](DatabaseConnection &changed) { changed.port = changed.type->port; }));
 }
 
-void userMissing(const Server &at)
+void checkMissingDatabaseUser(const ConnectionContext &context)
 {
-    if (at.connection.user.isEmpty() && !at.connection.type->usesUserAsDatabase)
-        at.add("user"_L1, Text::tr("The %1 user is missing").arg(at.connection.type->title),
-               Text::tr("All datasources sign in as this user."),
-               byHand(Text::tr("Enter the database user")));
+    if (context.connection.user.isEmpty() && !context.connection.type->usesUserAsDatabase)
+        context.addIssue("user"_L1,
+                         Text::tr("The %1 user is missing").arg(context.connection.type->title),
+                         Text::tr("All datasources sign in as this user."),
+                         manualFix(Text::tr("Enter the database user")));
 }
 
-void optionsSecret(const Server &at)
+void checkPasswordInUrlOptions(const ConnectionContext &context)
 {
-    const QStringList options = at.connection.urlOptions.split(u'&');
+    const QStringList options = context.connection.urlOptions.split(u'&');
     if (std::ranges::none_of(options, isPasswordOption))
         return;
-    at.add("urlOptions"_L1, Text::tr("The URL parameters contain a password"),
-           Text::tr("It would be visible in the plan and in logs."),
-           at.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-               QStringList kept = changed.urlOptions.split(u'&');
-               kept.removeIf(isPasswordOption);
-               changed.urlOptions = kept.join(u'&');
-           }));
+    context.addIssue("urlOptions"_L1, Text::tr("The URL parameters contain a password"),
+                     Text::tr("It would be visible in the plan and in logs."),
+                     context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
+                         QStringList remainingOptions = changed.urlOptions.split(u'&');
+                         remainingOptions.removeIf(isPasswordOption);
+                         changed.urlOptions = remainingOptions.join(u'&');
+                     }));
 }
 
-void urlSecret(const Server &at)
+void checkPasswordInJdbcUrls(const ConnectionContext &context)
 {
-    const ClusterPlan &plan = at.input.plan;
+    const ClusterPlan &plan = context.input.plan;
     const QString detail = Text::tr("It would be visible in the plan and in logs.");
-    if (withoutUrlPassword(at.connection.url) != at.connection.url)
-        at.add("url"_L1, Text::tr("The URL parameters contain a password"), detail,
-               at.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-                   changed.url = withoutUrlPassword(changed.url);
-               }));
+    if (withoutUrlPassword(context.connection.url) != context.connection.url)
+        context.addIssue("url"_L1, Text::tr("The URL parameters contain a password"), detail,
+                         context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
+                             changed.url = withoutUrlPassword(changed.url);
+                         }));
     for (const SharedDatabase &shared : sharedDatabases()) {
         const Database &database = plan.databases.*shared.member;
-        if (&plan.connectionOf(database) == &at.connection &&
+        if (&plan.connectionOf(database) == &context.connection &&
             withoutUrlPassword(database.url) != database.url)
-            at.issues.add(u"databases/%1/url"_s.arg(shared.key),
-                          Text::tr("The URL parameters contain a password"), detail,
-                          {Text::tr("Remove it"), [&shared](ClusterPlan &changed) {
-                               QString &url = (changed.databases.*shared.member).url;
-                               url = withoutUrlPassword(url);
-                           }});
+            context.issues.add(u"databases/%1/url"_s.arg(shared.key),
+                               Text::tr("The URL parameters contain a password"), detail,
+                               {Text::tr("Remove it"), [&shared](ClusterPlan &changed) {
+                                    QString &url = (changed.databases.*shared.member).url;
+                                    url = withoutUrlPassword(url);
+                                }});
     }
 }
 
-void optionsLeading(const Server &at)
+void checkLeadingUrlSeparator(const ConnectionContext &context)
 {
-    const QString options = at.connection.urlOptions.trimmed();
+    const QString options = context.connection.urlOptions.trimmed();
     if (!options.startsWith(u'?') && !options.startsWith(u'&'))
         return;
-    at.add("urlOptions"_L1, Text::tr("The URL parameters start with \"%1\"").arg(options.first(1)),
-           Text::tr("DAS Setup adds the \"?\" itself."),
-           at.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-               static const QRegularExpression leading(u"\\A[\\s?&]+"_s);
-               changed.urlOptions.remove(leading);
-           }));
+    context.addIssue("urlOptions"_L1,
+                     Text::tr("The URL parameters start with \"%1\"").arg(options.first(1)),
+                     Text::tr("DAS Setup adds the \"?\" itself."),
+                     context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
+                         static const QRegularExpression leadingSeparators(u"\\A[\\s?&]+"_s);
+                         changed.urlOptions.remove(leadingSeparators);
+                     }));
 }
 
-void optionsEscaped(const Server &at)
+void checkXmlEscapedUrlOptions(const ConnectionContext &context)
 {
-    if (at.connection.urlOptions.contains("&amp;"_L1))
-        at.add("urlOptions"_L1, Text::tr("The URL parameters contain \"&amp;\""),
-               Text::tr("DAS Setup escapes values itself."),
-               at.fix(Text::tr("Use a plain &"), [](DatabaseConnection &changed) {
-                   changed.urlOptions.replace("&amp;"_L1, "&"_L1);
-               }));
+    if (context.connection.urlOptions.contains("&amp;"_L1))
+        context.addIssue("urlOptions"_L1, Text::tr("The URL parameters contain \"&amp;\""),
+                         Text::tr("DAS Setup escapes values itself."),
+                         context.fix(Text::tr("Use a plain &"), [](DatabaseConnection &changed) {
+                             changed.urlOptions.replace("&amp;"_L1, "&"_L1);
+                         }));
 }
 
-void optionsMalformed(const Server &at)
+void checkMalformedUrlOptions(const ConnectionContext &context)
 {
-    if (at.connection.urlOptions.isEmpty())
+    if (context.connection.urlOptions.isEmpty())
         return;
-    static const QRegularExpression leading(u"\\A[\\s?&]+"_s);
-    QString options = at.connection.urlOptions;
-    options.remove(leading).replace("&amp;"_L1, "&"_L1);
-    static const QRegularExpression pair(u"\\A[\\w.]+=[^\\s?#&]*\\z"_s);
+    static const QRegularExpression leadingSeparators(u"\\A[\\s?&]+"_s);
+    QString options = context.connection.urlOptions;
+    options.remove(leadingSeparators).replace("&amp;"_L1, "&"_L1);
+    static const QRegularExpression keyValuePattern(u"\\A[\\w.]+=[^\\s?#&]*\\z"_s);
     for (const QString &option : options.trimmed().split(u'&')) {
-        if (isPasswordOption(option) || pair.match(option).hasMatch())
+        if (isPasswordOption(option) || keyValuePattern.match(option).hasMatch())
             continue;
-        at.add("urlOptions"_L1, Text::tr("\"%1\" is not a URL parameter").arg(option),
-               Text::tr("Write parameters as key=value, separated by &."),
-               byHand(Text::tr("Correct or remove it")));
+        context.addIssue("urlOptions"_L1, Text::tr("\"%1\" is not a URL parameter").arg(option),
+                         Text::tr("Write parameters as key=value, separated by &."),
+                         manualFix(Text::tr("Correct or remove it")));
     }
 }
 
-/// The record stores bind their data without a length, which Connector/J 5.1 cannot rewrite: they
-/// fail with a NullPointerException. Of wide records only those above some 30 kB are bound so.
+/// Reports rewriteBatchedStatements=true with Connector/J 5.1. The record stores bind their data
+/// without a length, and rewriting such a statement fails with a NullPointerException.
+///
+/// In products with wide record tables (`isWide`), only records above about 30 kB are affected.
 template <bool isWide>
-void rewriteBatched(const Server &at)
+void checkRewriteBatchedStatements(const ConnectionContext &context)
 {
     const QString option = u"rewriteBatchedStatements"_s;
-    if (at.input.profile == nullptr || hasWideRecords(*at.input.profile) != isWide ||
-        at.driver().isNewConnectorJ() || at.connection.driverClass == kNewClass ||
-        urlOption(at.connection.urlOptions, option).toLower() != "true"_L1)
+    if (context.input.profile == nullptr || hasWideRecords(*context.input.profile) != isWide ||
+        context.driver().isNewConnectorJ() || context.connection.driverClass == kConnectorJ8Class ||
+        urlOption(context.connection.urlOptions, option).toLower() != "true"_L1)
         return;
-    at.add("urlOptions"_L1,
-           isWide ? Text::tr("With %1 large events are lost").arg(option)
-                  : Text::tr("With %1 no event can be stored").arg(option),
-           Text::tr("Connector/J 5.1 then fails to store events."),
-           at.fix(Text::tr("Remove the parameter"), [option](DatabaseConnection &changed) {
-               changed.urlOptions = withoutUrlOption(changed.urlOptions, option);
-           }));
-}
-
-bool usesMariaDbDriver(const Server &at)
-{
-    return at.driver().kind == JarKind::MariaDbDriver ||
-           at.connection.driverClass.contains("mariadb"_L1, Qt::CaseInsensitive);
-}
-
-void driverMariaDb(const Server &at)
-{
-    const JarSurvey jar = at.driver();
-    if (!usesMariaDbDriver(at) || !isUnsupportedMariaDbDriver(jar.version))
-        return;
-    at.add("driverJar"_L1, Text::tr("%1 is not supported").arg(jar.name()),
-           jar.version.majorVersion() >= 4
-               ? Text::tr("It requires Java 17. These servers run on Java 7 or 8.")
-               : Text::tr("Analytics does not recognize the database through this driver."),
-           at.fix(Text::tr("Use MySQL Connector/J, which also supports MariaDB"),
-                  [](DatabaseConnection &changed) {
-                      changed.driverJar.clear();
-                      changed.driverClass = kOldClass;
-                  }));
-}
-
-void mariaDbOptions(const Server &at)
-{
-    if (!usesMariaDbDriver(at))
-        return;
-    const QStringList missing =
-        missingMariaDbOptions(at.driver().version, at.connection.urlOptions);
-    if (missing.isEmpty())
-        return;
-    at.add(
-        "urlOptions"_L1, Text::tr("MariaDB Connector/J requires URL parameters"),
-        Text::tr("Without them, analytics does not recognize the database. MySQL Connector/J also "
-                 "supports MariaDB."),
-        at.fix(Text::tr("Add %1").arg(missing.join(u'&')), [missing](DatabaseConnection &changed) {
-            changed.urlOptions +=
-                (changed.urlOptions.isEmpty() ? QString() : u"&"_s) + missing.join(u'&');
+    context.addIssue(
+        "urlOptions"_L1,
+        isWide ? Text::tr("With %1 large events are lost").arg(option)
+               : Text::tr("With %1 no event can be stored").arg(option),
+        Text::tr("Connector/J 5.1 then fails to store events."),
+        context.fix(Text::tr("Remove the parameter"), [option](DatabaseConnection &changed) {
+            changed.urlOptions = withoutUrlOption(changed.urlOptions, option);
         }));
 }
 
-/// The kind of server whose driver has the named class; nullptr for one that is not known.
-const DatabaseType *typeOfClass(const Server &at)
+bool usesMariaDbDriver(const ConnectionContext &context)
 {
-    const QString name = at.connection.driverClass.trimmed();
+    return context.driver().kind == JarKind::MariaDbDriver ||
+           context.connection.driverClass.contains("mariadb"_L1, Qt::CaseInsensitive);
+}
+
+void checkMariaDbDriverVersion(const ConnectionContext &context)
+{
+    const JarSurvey jar = context.driver();
+    if (!usesMariaDbDriver(context) || !isUnsupportedMariaDbDriver(jar.version))
+        return;
+    context.addIssue(
+        "driverJar"_L1, Text::tr("%1 is not supported").arg(jar.name()),
+        jar.version.majorVersion() >= 4
+            ? Text::tr("It requires Java 17. These servers run on Java 7 or 8.")
+            : Text::tr("Analytics does not recognize the database through this driver."),
+        context.fix(Text::tr("Use MySQL Connector/J, which also supports MariaDB"),
+                    [](DatabaseConnection &changed) {
+                        changed.driverJar.clear();
+                        changed.driverClass = kConnectorJ5Class;
+                    }));
+}
+
+void checkMariaDbUrlOptions(const ConnectionContext &context)
+{
+    if (!usesMariaDbDriver(context))
+        return;
+    const QStringList missing =
+        missingMariaDbOptions(context.driver().version, context.connection.urlOptions);
+    if (missing.isEmpty())
+        return;
+    context.addIssue(
+        "urlOptions"_L1, Text::tr("MariaDB Connector/J requires URL parameters"),
+        Text::tr("Without them, analytics does not recognize the database. MySQL Connector/J also "
+                 "supports MariaDB."),
+        context.fix(Text::tr("Add %1").arg(missing.join(u'&')),
+                    [missing](DatabaseConnection &changed) {
+                        changed.urlOptions += (changed.urlOptions.isEmpty() ? QString() : u"&"_s) +
+                                              missing.join(u'&');
+                    }));
+}
+
+/// Returns the server type to which the connection's driver class belongs, or nullptr if the class
+/// is unknown.
+const DatabaseType *serverTypeOfDriverClass(const ConnectionContext &context)
+{
+    const QString name = context.connection.driverClass.trimmed();
     for (const DatabaseType &type : databaseTypes())
         if (name == type.driverClasses.front() || name == type.driverClasses.back())
             return &type;
     return nullptr;
 }
 
-void classOfOthers(const Server &at)
+void checkDriverClassMatchesServer(const ConnectionContext &context)
 {
-    const DatabaseType &own = *at.connection.type;
-    if (const DatabaseType *type = typeOfClass(at); type != nullptr && type != &own)
-        at.add("driverClass"_L1,
-               Text::tr("%1 is the driver class of %2, not of %3")
-                   .arg(at.connection.driverClass, type->title, own.title),
-               {}, useClass(at, own.driverClasses.front()));
+    const DatabaseType &connectionType = *context.connection.type;
+    if (const DatabaseType *type = serverTypeOfDriverClass(context);
+        type != nullptr && type != &connectionType)
+        context.addIssue(
+            "driverClass"_L1,
+            Text::tr("%1 is the driver class of %2, not of %3")
+                .arg(context.connection.driverClass, type->title, connectionType.title),
+            {}, driverClassFix(context, connectionType.driverClasses.front()));
 }
 
-void classUnknown(const Server &at)
+void checkUnknownDriverClass(const ConnectionContext &context)
 {
-    const QString name = at.connection.driverClass.trimmed();
-    if (name.isEmpty() || typeOfClass(at) != nullptr ||
+    const QString name = context.connection.driverClass.trimmed();
+    if (name.isEmpty() || serverTypeOfDriverClass(context) != nullptr ||
         name.contains("mariadb"_L1, Qt::CaseInsensitive))
         return;
-    at.add("driverClass"_L1, Text::tr("%1 is not a class of Connector/J").arg(name),
-           Text::tr("Use %1, or %2 from Connector/J 8 on.").arg(kOldClass, kNewClass),
-           useClass(at, at.driver().isNewConnectorJ() ? kNewClass : kOldClass));
+    context.addIssue(
+        "driverClass"_L1, Text::tr("%1 is not a class of Connector/J").arg(name),
+        Text::tr("Use %1, or %2 from Connector/J 8 on.").arg(kConnectorJ5Class, kConnectorJ8Class),
+        driverClassFix(context,
+                       context.driver().isNewConnectorJ() ? kConnectorJ8Class : kConnectorJ5Class));
 }
 
-void classOldName(const Server &at)
+void checkDeprecatedDriverClass(const ConnectionContext &context)
 {
-    if (at.driver().isNewConnectorJ() && at.connection.driverClass == kOldClass)
-        at.add("driverClass"_L1,
-               Text::tr("The driver class has another name from Connector/J 8 on"),
-               Text::tr("Use %1. The old name still works, but logs a warning.").arg(kNewClass),
-               useClass(at, kNewClass));
+    if (context.driver().isNewConnectorJ() && context.connection.driverClass == kConnectorJ5Class)
+        context.addIssue("driverClass"_L1,
+                         Text::tr("The driver class has another name from Connector/J 8 on"),
+                         Text::tr("Use %1. The old name still works, but logs a warning.")
+                             .arg(kConnectorJ8Class),
+                         driverClassFix(context, kConnectorJ8Class));
 }
 
-void classNotInJar(const Server &at)
+void checkDriverClassIsInJar(const ConnectionContext &context)
 {
-    const JarSurvey jar = at.driver();
-    const QString name = driverClassOf(at.connection, at.connection.url).trimmed();
+    const JarSurvey jar = context.driver();
+    const QString name = driverClassOf(context.connection, context.connection.url).trimmed();
     const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isOldConnectorJ() && name == kNewClass) ||
+    if ((jar.isOldConnectorJ() && name == kConnectorJ8Class) ||
         (isMariaDb && name.startsWith("com.mysql."_L1)))
-        at.add("driverClass"_L1, Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
-               Text::tr("No datasource could connect."),
-               useClass(at, isMariaDb ? kMariaDbClass : kOldClass));
+        context.addIssue("driverClass"_L1,
+                         Text::tr("%1 does not contain the class %2").arg(jar.name(), name),
+                         Text::tr("No datasource could connect."),
+                         driverClassFix(context, isMariaDb ? kMariaDbClass : kConnectorJ5Class));
 }
 
-void jarMissing(const Server &at)
+void checkMissingDriverJar(const ConnectionContext &context)
 {
-    if (connectionsWithoutDriver(at.input.plan).contains(at.connection) && !at.input.knowsJars())
-        at.add(
+    if (connectionsWithoutDriver(context.input.plan).contains(context.connection) &&
+        !context.input.hasInspectedPacks())
+        context.addIssue(
             "driverJar"_L1,
-            Text::tr("The %1 driver is missing").arg(at.connection.type->driverName),
+            Text::tr("The %1 driver is missing").arg(context.connection.type->driverName),
             Text::tr(
                 "Product packs do not include the %1 driver. Without it, no datasource connects.")
-                .arg(at.connection.type->title),
-            driverFix(at.input, at.connection));
+                .arg(context.connection.type->title),
+            driverFix(context.input, context.connection));
 }
 
-void jarIsNone(const Server &at)
+void checkDriverFileExtension(const ConnectionContext &context)
 {
-    const QString jar = at.connection.driverJar.trimmed();
+    const QString jar = context.connection.driverJar.trimmed();
     if (!jar.isEmpty() && !jar.endsWith(".jar"_L1, Qt::CaseInsensitive))
-        at.add(
+        context.addIssue(
             "driverJar"_L1, Text::tr("\"%1\" is not a jar file").arg(jar),
             Text::tr("Connector/J is often downloaded as an archive that contains the jar file."),
-            byHand(Text::tr("Choose the jar file itself")));
+            manualFix(Text::tr("Choose the jar file itself")));
 }
 
-void serviceMissing(const Server &at)
+void checkMissingOracleService(const ConnectionContext &context)
 {
-    if (at.connection.type->usesUserAsDatabase && needsHost(at) &&
-        at.connection.service.isEmpty() && at.connection.sid.isEmpty() &&
-        at.connection.url.isEmpty())
-        at.add("service"_L1,
-               Text::tr("The %1 service name is missing").arg(at.connection.type->title),
-               Text::tr("The JDBC URL needs a service name or a SID."),
-               byHand(Text::tr("Enter the service name or SID")));
+    if (context.connection.type->usesUserAsDatabase && needsHost(context) &&
+        context.connection.service.isEmpty() && context.connection.sid.isEmpty() &&
+        context.connection.url.isEmpty())
+        context.addIssue(
+            "service"_L1,
+            Text::tr("The %1 service name is missing").arg(context.connection.type->title),
+            Text::tr("The JDBC URL needs a service name or a SID."),
+            manualFix(Text::tr("Enter the service name or SID")));
 }
 
-constexpr Rule kMySqlRules[] = {
-    {"mysql.host.missing", Severity::Error, eachConnection<hostMissing>, "databases, jdbc url"},
-    {"mysql.host.invalid", Severity::Error, eachConnection<hostInvalid>, "databases, jdbc url"},
-    {"mysql.host.loopback", Severity::Error, eachConnection<hostLoopback>, "databases, jdbc url"},
-    {"database.host.unused", Severity::Warning, eachConnection<hostUnused>, "databases, jdbc url"},
-    {"database.host.several", Severity::Error, eachConnection<hostsDropped>,
+constexpr Rule kConnectionRules[] = {
+    {"mysql.host.missing", Severity::Error, checkEachConnection<checkMissingDatabaseHost>,
+     "databases, jdbc url"},
+    {"mysql.host.invalid", Severity::Error, checkEachConnection<checkInvalidDatabaseHost>,
+     "databases, jdbc url"},
+    {"mysql.host.loopback", Severity::Error, checkEachConnection<checkLoopbackDatabaseHost>,
+     "databases, jdbc url"},
+    {"database.host.unused", Severity::Warning, checkEachConnection<checkUnusedDatabaseHost>,
+     "databases, jdbc url"},
+    {"database.host.several", Severity::Error, checkEachConnection<checkIgnoredFailoverHosts>,
      "databases, several hosts"},
-    {"database.encryption.unset", Severity::Warning, eachConnection<encryptionUnset>,
+    {"database.encryption.unset", Severity::Warning, checkEachConnection<checkSqlServerEncryption>,
      "databases, sql server"},
-    {"database.unsupported", Severity::Hint, eachConnection<kindUnsupported>, "databases, servers"},
-    {"mysql.port.range", Severity::Error, eachConnection<portRange>, "databases, jdbc url"},
-    {"mysql.user.missing", Severity::Error, eachConnection<userMissing>, "databases, sign-in"},
-    {"mysql.url-options.secret", Severity::Error, eachConnection<optionsSecret>,
+    {"database.unsupported", Severity::Hint, checkEachConnection<checkUnsupportedServerType>,
+     "databases, servers"},
+    {"mysql.port.range", Severity::Error, checkEachConnection<checkDatabasePortRange>,
+     "databases, jdbc url"},
+    {"mysql.user.missing", Severity::Error, checkEachConnection<checkMissingDatabaseUser>,
      "databases, sign-in"},
-    {"database.url.secret", Severity::Error, eachConnection<urlSecret>, "databases, sign-in"},
-    {"mysql.url-options.leading", Severity::Error, eachConnection<optionsLeading>,
+    {"mysql.url-options.secret", Severity::Error, checkEachConnection<checkPasswordInUrlOptions>,
+     "databases, sign-in"},
+    {"database.url.secret", Severity::Error, checkEachConnection<checkPasswordInJdbcUrls>,
+     "databases, sign-in"},
+    {"mysql.url-options.leading", Severity::Error, checkEachConnection<checkLeadingUrlSeparator>,
      "databases, jdbc url"},
-    {"mysql.url-options.escaped", Severity::Error, eachConnection<optionsEscaped>,
+    {"mysql.url-options.escaped", Severity::Error, checkEachConnection<checkXmlEscapedUrlOptions>,
      "databases, jdbc url"},
-    {"mysql.url-options.malformed", Severity::Error, eachMySql<optionsMalformed>,
-     "databases, jdbc url"},
-    {"mysql.url-options.rewrite", Severity::Error, eachMySql<rewriteBatched<false>>,
+    {"mysql.url-options.malformed", Severity::Error,
+     checkEachMySqlConnection<checkMalformedUrlOptions>, "databases, jdbc url"},
+    {"mysql.url-options.rewrite", Severity::Error,
+     checkEachMySqlConnection<checkRewriteBatchedStatements<false>>,
      "databases, batched statements"},
-    {"mysql.url-options.rewrite-large", Severity::Warning, eachMySql<rewriteBatched<true>>,
+    {"mysql.url-options.rewrite-large", Severity::Warning,
+     checkEachMySqlConnection<checkRewriteBatchedStatements<true>>,
      "databases, batched statements"},
-    {"mysql.driver.mariadb", Severity::Error, eachMySql<driverMariaDb>,
+    {"mysql.driver.mariadb", Severity::Error, checkEachMySqlConnection<checkMariaDbDriverVersion>,
      "databases, mariadb driver"},
-    {"mysql.driver.mariadb-options", Severity::Warning, eachMySql<mariaDbOptions>,
-     "databases, mariadb driver"},
-    {"database.driver-class.other", Severity::Error, eachConnection<classOfOthers>,
-     "databases, drivers"},
-    {"mysql.driver-class.unknown", Severity::Warning, eachMySql<classUnknown>,
-     "databases, drivers"},
-    {"mysql.driver-class.old-name", Severity::Warning, eachMySql<classOldName>,
-     "databases, drivers"},
-    {"mysql.driver-class.too-new", Severity::Error, eachMySql<classNotInJar>, "databases, drivers"},
-    {"database.service.missing", Severity::Error, eachConnection<serviceMissing>,
+    {"mysql.driver.mariadb-options", Severity::Warning,
+     checkEachMySqlConnection<checkMariaDbUrlOptions>, "databases, mariadb driver"},
+    {"database.driver-class.other", Severity::Error,
+     checkEachConnection<checkDriverClassMatchesServer>, "databases, drivers"},
+    {"mysql.driver-class.unknown", Severity::Warning,
+     checkEachMySqlConnection<checkUnknownDriverClass>, "databases, drivers"},
+    {"mysql.driver-class.old-name", Severity::Warning,
+     checkEachMySqlConnection<checkDeprecatedDriverClass>, "databases, drivers"},
+    {"mysql.driver-class.too-new", Severity::Error,
+     checkEachMySqlConnection<checkDriverClassIsInJar>, "databases, drivers"},
+    {"database.service.missing", Severity::Error, checkEachConnection<checkMissingOracleService>,
      "databases, jdbc url"},
-    {"mysql.driver-jar.missing", Severity::Hint, eachConnection<jarMissing>, "databases, drivers"},
-    {"mysql.driver-jar.not-a-jar", Severity::Error, eachConnection<jarIsNone>,
+    {"mysql.driver-jar.missing", Severity::Hint, checkEachConnection<checkMissingDriverJar>,
+     "databases, drivers"},
+    {"mysql.driver-jar.not-a-jar", Severity::Error, checkEachConnection<checkDriverFileExtension>,
      "databases, drivers"},
 };
 
@@ -461,7 +500,7 @@ constexpr Rule kMySqlRules[] = {
 
 std::span<const Rule> connectionRules()
 {
-    return kMySqlRules;
+    return kConnectionRules;
 }
 
 } // namespace das

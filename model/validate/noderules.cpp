@@ -14,52 +14,57 @@ namespace {
 
 using CheckNode = void (*)(const ClusterPlan &plan, qsizetype index, Issues &issues);
 
-/// A rule that looks at each node.
+/// Turns a check of a single node into a rule that checks every node.
 template <CheckNode check>
-void eachNode(const RuleInput &input, Issues &issues)
+void checkEachNode(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
         check(input.plan, i, issues);
 }
 
-/// The first node before `index` for which `same` holds, or -1.
-template <typename Same>
-qsizetype earlierNode(const ClusterPlan &plan, qsizetype index, Same same)
+/// Returns the index of the first node before `index` that conflicts with the node at `index`
+/// according to `conflicts`, or -1 if there is none.
+template <typename Conflicts>
+qsizetype findEarlierConflict(const ClusterPlan &plan, qsizetype index, Conflicts conflicts)
 {
     for (qsizetype i = 0; i < index; ++i)
-        if (same(plan.nodes[i], plan.nodes[index]))
+        if (conflicts(plan.nodes[i], plan.nodes[index]))
             return i;
     return -1;
 }
 
-/// Calls `tell(other, index)` for each node that has the text of an earlier one, but for its case,
-/// if both are `twins`. Not by comparing each with each: a plan is checked at every key.
-template <typename Twins, typename Tell>
-void eachTwin(const ClusterPlan &plan, QString NodePlan::*text, Twins twins, Tell tell)
+/// Calls `report(earlierIndex, index)` for each node whose member `text` equals that of an earlier
+/// node, ignoring case, if `isConflict` also accepts the pair.
+///
+/// A hash table avoids comparing all pairs, because the wizard validates on every keystroke.
+template <typename IsConflict, typename Report>
+void forEachDuplicate(const ClusterPlan &plan, QString NodePlan::*text, IsConflict isConflict,
+                      Report report)
 {
-    QHash<QString, QList<qsizetype>> earlier;
+    QHash<QString, QList<qsizetype>> indexesByText;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const NodePlan &node = plan.nodes[i];
         if ((node.*text).isEmpty())
             continue;
-        QList<qsizetype> &same = earlier[(node.*text).toCaseFolded()];
+        QList<qsizetype> &sameText = indexesByText[(node.*text).toCaseFolded()];
         const auto other = std::ranges::find_if(
-            same, [&](qsizetype index) { return twins(plan.nodes[index], node); });
-        if (other != same.end())
-            tell(*other, i);
-        same.append(i);
+            sameText, [&](qsizetype index) { return isConflict(plan.nodes[index], node); });
+        if (other != sameText.end())
+            report(*other, i);
+        sameText.append(i);
     }
 }
 
-/// Ids are names of zip files and of Ansible hosts; "all" and "ungrouped" are Ansible's own groups.
+/// Returns true if `id` is a valid node ID. IDs become names of zip files and Ansible hosts, and
+/// Ansible reserves "all" and "ungrouped" for its built-in groups.
 bool isNodeId(const QString &id)
 {
     static const QRegularExpression pattern(u"\\A[A-Za-z0-9][A-Za-z0-9._-]{0,63}\\z"_s);
     return pattern.match(id).hasMatch() && id != "all"_L1 && id != "ungrouped"_L1;
 }
 
-/// `wish`, or with a number behind it, so that no other node has it.
-QString freeId(const ClusterPlan &plan, qsizetype index, const QString &wish)
+/// Returns `preferredId`, with a number appended if another node already has that ID.
+QString makeUniqueNodeId(const ClusterPlan &plan, qsizetype index, const QString &preferredId)
 {
     const auto isTaken = [&plan, index](const QString &id) {
         for (qsizetype i = 0; i < plan.nodes.size(); ++i)
@@ -67,107 +72,110 @@ QString freeId(const ClusterPlan &plan, qsizetype index, const QString &wish)
                 return true;
         return false;
     };
-    QString id = wish;
+    QString id = preferredId;
     for (int number = 2; isTaken(id); ++number)
-        id = wish.left(60) + QString::number(number);
+        id = preferredId.left(60) + QString::number(number);
     return id;
 }
 
-void idInvalid(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString id = plan.nodes[index].id;
     if (isNodeId(id))
         return;
-    static const QRegularExpression notAllowed(u"[^A-Za-z0-9._-]+|\\A[._-]+"_s);
-    QString wish = QString(id).remove(notAllowed).left(64);
-    if (!isNodeId(wish))
-        wish = u"node"_s + QString::number(index + 1);
-    const QString instead = freeId(plan, index, wish);
-    const auto rename = [index, id, instead](ClusterPlan &changed) {
+    static const QRegularExpression invalidCharacters(u"[^A-Za-z0-9._-]+|\\A[._-]+"_s);
+    QString preferredId = QString(id).remove(invalidCharacters).left(64);
+    if (!isNodeId(preferredId))
+        preferredId = u"node"_s + QString::number(index + 1);
+    const QString newId = makeUniqueNodeId(plan, index, preferredId);
+    const auto rename = [index, id, newId](ClusterPlan &changed) {
         if (index >= changed.nodes.size())
             return;
-        changed.nodes[index].id = instead;
+        changed.nodes[index].id = newId;
         if (!id.isEmpty() && changed.deploymentSync.autoCommitNode == id)
-            changed.deploymentSync.autoCommitNode = instead;
+            changed.deploymentSync.autoCommitNode = newId;
     };
     issues.add(nodeKey(index, "id"_L1),
                id.isEmpty() ? Text::tr("The name of %1 is missing").arg(nodeLabel(plan, index))
                             : Text::tr("\"%1\" is not a valid node name").arg(id),
                Text::tr("Use at most 64 letters, digits, dots, underscores and hyphens. Start "
                         "with a letter or digit."),
-               {Text::tr("Rename it to %1").arg(instead), rename});
+               {Text::tr("Rename it to %1").arg(newId), rename});
 }
 
-void idDuplicate(const RuleInput &input, Issues &issues)
+void checkDuplicateNodeIds(const RuleInput &input, Issues &issues)
 {
-    const auto isAny = [](const NodePlan &, const NodePlan &) { return true; };
-    eachTwin(input.plan, &NodePlan::id, isAny, [&](qsizetype /*other*/, qsizetype index) {
-        const QString id = input.plan.nodes[index].id;
-        static const QRegularExpression digits(u"\\d+\\z"_s);
-        const QString stem = QString(id).remove(digits);
-        const QString instead =
-            freeId(input.plan, index, stem.isEmpty() ? u"node2"_s : stem + u'2');
-        issues.add(nodeKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
-                   Text::tr("Their bundles would have the same name."),
-                   nodeFix(Text::tr("Rename the second one to %1").arg(instead), index,
-                           [instead](NodePlan &node) { node.id = instead; }));
-    });
+    const auto alwaysConflict = [](const NodePlan &, const NodePlan &) { return true; };
+    forEachDuplicate(
+        input.plan, &NodePlan::id, alwaysConflict, [&](qsizetype /*other*/, qsizetype index) {
+            const QString id = input.plan.nodes[index].id;
+            static const QRegularExpression digits(u"\\d+\\z"_s);
+            const QString stem = QString(id).remove(digits);
+            const QString newId =
+                makeUniqueNodeId(input.plan, index, stem.isEmpty() ? u"node2"_s : stem + u'2');
+            issues.add(nodeKey(index, "id"_L1), Text::tr("Two nodes have the name %1").arg(id),
+                       Text::tr("Their bundles would have the same name."),
+                       nodeFix(Text::tr("Rename the second one to %1").arg(newId), index,
+                               [newId](NodePlan &node) { node.id = newId; }));
+        });
 }
 
-void ipMissing(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkMissingNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].ip.isEmpty() && plan.cluster.membership == Membership::Wka)
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("The address of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("The other nodes connect to this address."),
-                   byHand(Text::tr("Enter the IPv4 address of the node")));
+                   manualFix(Text::tr("Enter the IPv4 address of the node")));
 }
 
-/// localMemberHost is the address that the others are told (facts: clustering, addresses).
-void ipLoopback(const ClusterPlan &plan, qsizetype index, Issues &issues)
+/// Reports a loopback address. A node announces its address (localMemberHost) to the other nodes,
+/// which connect to it (facts: clustering, addresses).
+void checkLoopbackNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString ip = plan.nodes[index].ip.trimmed();
     if (isLoopback(ip) && !isStandalone(plan) && plan.cluster.membership == Membership::Wka)
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("%1 has the loopback address %2").arg(nodeLabel(plan, index), ip),
                    Text::tr("Other nodes cannot reach it there."),
-                   byHand(Text::tr("Enter an address that the other nodes can reach")));
+                   manualFix(Text::tr("Enter an address that the other nodes can reach")));
 }
 
-void ipUnusable(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkUnusableNodeAddress(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString ip = plan.nodes[index].ip.trimmed();
-    const bool isGroup = isIpv4(ip) && ip.section(u'.', 0, 0).toInt() >= 224;
-    if (isGroup || (isIpv4(ip) && ip.startsWith("0."_L1)))
+    const bool isMulticastOrReserved = isIpv4(ip) && ip.section(u'.', 0, 0).toInt() >= 224;
+    if (isMulticastOrReserved || (isIpv4(ip) && ip.startsWith("0."_L1)))
         issues.add(nodeKey(index, "ip"_L1),
                    Text::tr("%1 is not the address of a single node").arg(ip),
                    Text::tr("Other nodes cannot connect to it."),
-                   byHand(Text::tr("Enter the node's own address")));
+                   manualFix(Text::tr("Enter the node's own address")));
 }
 
-/// Hazelcast turns away a member that is asked for by its other name (facts: clustering,
-/// addresses).
-void ipIsName(const ClusterPlan &plan, qsizetype index, Issues &issues)
+/// Reports a node address that is not an IP address, unless all nodes use valid host names.
+/// Hazelcast rejects connections in a cluster that mixes both forms (facts: clustering, addresses).
+void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const auto isName = [](const NodePlan &node) {
+    const auto usesHostName = [](const NodePlan &node) {
         const QString ip = node.ip.trimmed();
         return !ip.isEmpty() && !isIpv4(ip) && !isLoopback(ip);
     };
     const QString ip = plan.nodes[index].ip.trimmed();
-    if (!isName(plan.nodes[index]) || (isHostName(ip) && std::ranges::all_of(plan.nodes, isName)))
+    if (!usesHostName(plan.nodes[index]) ||
+        (isHostName(ip) && std::ranges::all_of(plan.nodes, usesHostName)))
         return;
-    const auto known = std::ranges::find_if(plan.hosts, [&ip](const HostEntry &host) {
+    const auto hostEntry = std::ranges::find_if(plan.hosts, [&ip](const HostEntry &host) {
         return host.name == ip && isIpv4(host.address);
     });
-    Fix fix = byHand(Text::tr("Enter the IPv4 address of the node"));
-    if (known != plan.hosts.end())
-        fix = nodeFix(Text::tr("Use %1").arg(known->address), index,
-                      [address = known->address](NodePlan &node) { node.ip = address; });
+    Fix fix = manualFix(Text::tr("Enter the IPv4 address of the node"));
+    if (hostEntry != plan.hosts.end())
+        fix = nodeFix(Text::tr("Use %1").arg(hostEntry->address), index,
+                      [address = hostEntry->address](NodePlan &node) { node.ip = address; });
     issues.add(nodeKey(index, "ip"_L1), Text::tr("\"%1\" is not an IP address").arg(ip),
                Text::tr("Use IP addresses for all nodes, or DNS names for all."), fix);
 }
 
-void hostNameMissing(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkMissingNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const NodePlan &node = plan.nodes[index];
     if (node.hostName.isEmpty())
@@ -187,43 +195,46 @@ void hostNameMissing(const ClusterPlan &plan, qsizetype index, Issues &issues)
             }));
 }
 
-void hostNameInvalid(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkInvalidNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const auto check = [&](QLatin1StringView key, const QString &name) {
         if (name.isEmpty() || (isHostName(name.trimmed()) && !name.contains(u'_')))
             return;
         issues.add(nodeKey(index, key), Text::tr("\"%1\" is not a valid host name").arg(name),
                    Text::tr("Use only letters, digits, hyphens and dots."),
-                   byHand(Text::tr("Enter a host name")));
+                   manualFix(Text::tr("Enter a host name")));
     };
     check("hostName"_L1, plan.nodes[index].hostName);
     check("managementHostName"_L1, plan.nodes[index].managementHostName);
 }
 
-void hostNameDuplicate(const RuleInput &input, Issues &issues)
+void checkDuplicateNodeHostNames(const RuleInput &input, Issues &issues)
 {
     const ClusterPlan &plan = input.plan;
-    const auto areApart = [](const NodePlan &a, const NodePlan &b) { return a.ip != b.ip; };
-    eachTwin(plan, &NodePlan::hostName, areApart, [&](qsizetype other, qsizetype index) {
-        issues.add(
-            nodeKey(index, "hostName"_L1),
-            Text::tr("%1 and %2 have the same host name, %3")
-                .arg(nodeLabel(plan, other), nodeLabel(plan, index), plan.nodes[index].hostName),
-            Text::tr("This is correct only for a load balancer."),
-            byHand(Text::tr("Enter a different host name for each node")));
-    });
+    const auto areOnDifferentHosts = [](const NodePlan &a, const NodePlan &b) {
+        return a.ip != b.ip;
+    };
+    forEachDuplicate(
+        plan, &NodePlan::hostName, areOnDifferentHosts, [&](qsizetype other, qsizetype index) {
+            issues.add(nodeKey(index, "hostName"_L1),
+                       Text::tr("%1 and %2 have the same host name, %3")
+                           .arg(nodeLabel(plan, other), nodeLabel(plan, index),
+                                plan.nodes[index].hostName),
+                       Text::tr("This is correct only for a load balancer."),
+                       manualFix(Text::tr("Enter a different host name for each node")));
+        });
 }
 
-void homeMissing(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkMissingHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].home.isEmpty())
         issues.add(nodeKey(index, "home"_L1),
                    Text::tr("The installation folder of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("DAS Setup can create a bundle for it, but cannot deploy to it."),
-                   byHand(Text::tr("Enter the folder that contains its product pack")));
+                   manualFix(Text::tr("Enter the folder that contains its product pack")));
 }
 
-void homeNotAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkHomePathIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString home = plan.nodes[index].home.trimmed();
     if (home.isEmpty() || isAbsolutePath(home))
@@ -231,112 +242,117 @@ void homeNotAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
     issues.add(nodeKey(index, "home"_L1),
                Text::tr("The installation folder \"%1\" is not a full path").arg(home),
                Text::tr("Scripts and the symbolic link need the full path."),
-               absolutePath(home, [index](ClusterPlan &changed, const QString &path) {
+               absolutePathFix(home, [index](ClusterPlan &changed, const QString &path) {
                    if (index < changed.nodes.size())
                        changed.nodes[index].home = path;
                }));
 }
 
-/// The stock launcher names the home without quotes: it starts no Java then, and exits with 0.
-void homeWithBlank(const ClusterPlan &plan, qsizetype index, Issues &issues)
+/// Reports whitespace in the path of the installation folder. The original launcher does not quote
+/// that path, so it fails to start Java but still exits with status 0.
+void checkSpacesInHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    static const QRegularExpression blank(u"\\s"_s);
+    static const QRegularExpression whitespace(u"\\s"_s);
     const QString home = plan.nodes[index].home.trimmed();
-    if (home.contains(blank))
+    if (home.contains(whitespace))
         issues.add(nodeKey(index, "home"_L1),
                    Text::tr("The installation folder of %1 has a space in its path")
                        .arg(nodeLabel(plan, index)),
                    Text::tr("The server does not start from such a folder."),
-                   byHand(Text::tr("Unpack the product pack in a folder without spaces")));
+                   manualFix(Text::tr("Unpack the product pack in a folder without spaces")));
 }
 
-void homeShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkDuplicateHomePath(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const qsizetype other = earlierNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
-        return !b.home.isEmpty() && !b.ip.isEmpty() && a.ip == b.ip &&
-               QDir::cleanPath(a.home) == QDir::cleanPath(b.home);
-    });
+    const qsizetype other =
+        findEarlierConflict(plan, index, [](const NodePlan &a, const NodePlan &b) {
+            return !b.home.isEmpty() && !b.ip.isEmpty() && a.ip == b.ip &&
+                   QDir::cleanPath(a.home) == QDir::cleanPath(b.home);
+        });
     if (other < 0)
         return;
     issues.add(nodeKey(index, "home"_L1),
                Text::tr("%1 and %2 have the same installation folder on %3")
                    .arg(nodeLabel(plan, other), nodeLabel(plan, index), plan.nodes[index].ip),
                Text::tr("Each node needs its own installation folder."),
-               byHand(Text::tr("Enter a different folder for each node")));
+               manualFix(Text::tr("Enter a different folder for each node")));
 }
 
-Fix useUsualDatabase(const ClusterPlan &plan, qsizetype index)
+Fix defaultLocalDatabaseFix(const ClusterPlan &plan, qsizetype index)
 {
     const QString name = suggestLocalDatabaseName(plan, index);
     return nodeFix(Text::tr("Use %1").arg(name), index,
                    [name](NodePlan &node) { node.database = name; });
 }
 
-void databaseMissing(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkMissingLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     if (plan.nodes[index].database.isEmpty() && plan.nodes[index].databaseUrl.isEmpty() &&
         !plan.databases.local.isEmbedded)
         issues.add(nodeKey(index, "database"_L1),
                    Text::tr("The database of %1 is missing").arg(nodeLabel(plan, index)),
                    Text::tr("Each node needs its own database for the local registry."),
-                   useUsualDatabase(plan, index));
+                   defaultLocalDatabaseFix(plan, index));
 }
 
-void databaseInvalid(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString name = plan.nodes[index].database;
     if (!name.isEmpty() && !isDatabaseName(name.trimmed()))
         issues.add(nodeKey(index, "database"_L1),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
                    Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
-                   useUsualDatabase(plan, index));
+                   defaultLocalDatabaseFix(plan, index));
 }
 
-void databaseShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const qsizetype other = earlierNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
-        return !b.database.isEmpty() && a.database == b.database &&
-               a.databaseSchema == b.databaseSchema && a.databaseUrl == b.databaseUrl;
-    });
+    const qsizetype other =
+        findEarlierConflict(plan, index, [](const NodePlan &a, const NodePlan &b) {
+            return !b.database.isEmpty() && a.database == b.database &&
+                   a.databaseSchema == b.databaseSchema && a.databaseUrl == b.databaseUrl;
+        });
     if (other < 0)
         return;
     issues.add(nodeKey(index, "database"_L1),
                Text::tr("%1 and %2 share the database %3")
                    .arg(nodeLabel(plan, other), nodeLabel(plan, index), plan.nodes[index].database),
                Text::tr("Each node needs its own database for the local registry."),
-               useUsualDatabase(plan, index));
+               defaultLocalDatabaseFix(plan, index));
 }
 
-void databaseIsClusters(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkLocalDatabaseIsNotShared(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const QString name = plan.nodes[index].database;
-    const Database own = localRegistryDatabase(plan, plan.nodes[index]);
-    const auto isOwn = [&](const SharedDatabase &shared) {
+    const Database localRegistry = localRegistryDatabase(plan, plan.nodes[index]);
+    const auto isSameAsLocalRegistry = [&](const SharedDatabase &shared) {
         const Database &database = plan.databases.*shared.member;
-        return database.name == name && database.schema == own.schema && database.url == own.url &&
-               &plan.connectionOf(database) == &plan.connectionOf(own);
+        return database.name == name && database.schema == localRegistry.schema &&
+               database.url == localRegistry.url &&
+               &plan.connectionOf(database) == &plan.connectionOf(localRegistry);
     };
-    if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), isOwn))
+    if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), isSameAsLocalRegistry))
         return;
     issues.add(nodeKey(index, "database"_L1),
                Text::tr("%1 uses the shared database %2 for its local registry")
                    .arg(nodeLabel(plan, index), name),
                Text::tr("Its data would mix with the data that all nodes share."),
-               useUsualDatabase(plan, index));
+               defaultLocalDatabaseFix(plan, index));
 }
 
-void databaseUrlSecret(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkPasswordInLocalDatabaseUrl(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    const QString plain = withoutUrlPassword(plan.nodes[index].databaseUrl);
-    if (plain != plan.nodes[index].databaseUrl)
+    const QString urlWithoutPassword = withoutUrlPassword(plan.nodes[index].databaseUrl);
+    if (urlWithoutPassword != plan.nodes[index].databaseUrl)
         issues.add(nodeKey(index, "databaseUrl"_L1),
                    Text::tr("The URL parameters contain a password"),
                    Text::tr("It would be visible in the plan and in logs."),
-                   nodeFix(Text::tr("Remove it"), index,
-                           [plain](NodePlan &node) { node.databaseUrl = plain; }));
+                   nodeFix(Text::tr("Remove it"), index, [urlWithoutPassword](NodePlan &node) {
+                       node.databaseUrl = urlWithoutPassword;
+                   }));
 }
 
-void likeUnknown(const ClusterPlan &plan, qsizetype index, Issues &issues)
+void checkUnknownTemplateNode(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const NodePlan &node = plan.nodes[index];
     if (!node.templateNodeId.isEmpty() &&
@@ -344,26 +360,28 @@ void likeUnknown(const ClusterPlan &plan, qsizetype index, Issues &issues)
         issues.add(nodeKey(index, "like"_L1),
                    Text::tr("%1 takes the settings of %2, which is not another node")
                        .arg(nodeLabel(plan, index), node.templateNodeId),
-                   {}, nodeFix(Text::tr("Remove it"), index, [](NodePlan &of) {
-                       of.templateNodeId.clear();
+                   {}, nodeFix(Text::tr("Remove it"), index, [](NodePlan &changed) {
+                       changed.templateNodeId.clear();
                    }));
 }
 
-/// Every launcher begins with 256 MB (facts: launcher, heap size).
-void heapSizeInvalid(const ClusterPlan &plan, qsizetype index, Issues &issues)
+/// Reports a heap size that is malformed or below 256 MB, the initial heap size in every launcher
+/// (facts: launcher, heap size).
+void checkInvalidHeapSize(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
-    constexpr int kLeast = 256;
+    constexpr int kMinimumHeapMegabytes = 256;
     const QString &size = plan.nodes[index].heapSize;
-    if (!size.isEmpty() && megabytesOf(size) < kLeast)
+    if (!size.isEmpty() && megabytesOf(size) < kMinimumHeapMegabytes)
         issues.add(
             nodeKey(index, "heapSize"_L1),
             Text::tr("The heap size of %1 is not valid: %2").arg(nodeLabel(plan, index), size),
             Text::tr("Java needs at least 256m to start the server."),
-            byHand(Text::tr("Enter a heap size such as 4g or 2048m")));
+            manualFix(Text::tr("Enter a heap size such as 4g or 2048m")));
 }
 
-/// Those with snapshots were set up by others, with more than the plan says.
-void likeMissing(const RuleInput &input, Issues &issues)
+/// Reports nodes that would start from the original files although other nodes have snapshots.
+/// Those existing nodes have keystores, jars and settings that the plan does not describe.
+void checkMissingTemplateNode(const RuleInput &input, Issues &issues)
 {
     QList<NodePlan> peers = input.plan.nodes;
     peers.removeIf([](const NodePlan &node) { return node.snapshot.isEmpty(); });
@@ -371,43 +389,59 @@ void likeMissing(const RuleInput &input, Issues &issues)
         const NodePlan &node = input.plan.nodes[i];
         if (!node.snapshot.isEmpty() || !node.templateNodeId.isEmpty())
             continue;
-        const auto akin = std::ranges::find(peers, node.roles, &NodePlan::roles);
-        const QString peer = akin == peers.end() ? peers.first().id : akin->id;
+        const auto peerWithSameRoles = std::ranges::find(peers, node.roles, &NodePlan::roles);
+        const QString peer =
+            peerWithSameRoles == peers.end() ? peers.first().id : peerWithSameRoles->id;
         issues.add(nodeKey(i, "like"_L1),
                    Text::tr("%1 would start from the original files").arg(nodeLabel(input.plan, i)),
                    Text::tr("It would lack the keystores, user stores and jars of the others."),
                    nodeFix(Text::tr("Take the settings of %1").arg(peer), i,
-                           [peer](NodePlan &of) { of.templateNodeId = peer; }));
+                           [peer](NodePlan &changed) { changed.templateNodeId = peer; }));
     }
 }
 
 constexpr Rule kNodeRules[] = {
-    {"node.id.invalid", Severity::Error, eachNode<idInvalid>, "clustering, node names"},
-    {"node.id.duplicate", Severity::Error, idDuplicate, "clustering, node names"},
-    {"node.ip.missing", Severity::Error, eachNode<ipMissing>, "clustering, addresses"},
-    {"node.ip.loopback", Severity::Error, eachNode<ipLoopback>, "clustering, addresses"},
-    {"node.ip.unusable", Severity::Error, eachNode<ipUnusable>, "clustering, addresses"},
-    {"node.ip.not-ip", Severity::Error, eachNode<ipIsName>, "clustering, addresses"},
-    {"node.host-name.missing", Severity::Warning, eachNode<hostNameMissing>,
+    {"node.id.invalid", Severity::Error, checkEachNode<checkInvalidNodeId>,
+     "clustering, node names"},
+    {"node.id.duplicate", Severity::Error, checkDuplicateNodeIds, "clustering, node names"},
+    {"node.ip.missing", Severity::Error, checkEachNode<checkMissingNodeAddress>,
+     "clustering, addresses"},
+    {"node.ip.loopback", Severity::Error, checkEachNode<checkLoopbackNodeAddress>,
+     "clustering, addresses"},
+    {"node.ip.unusable", Severity::Error, checkEachNode<checkUnusableNodeAddress>,
+     "clustering, addresses"},
+    {"node.ip.not-ip", Severity::Error, checkEachNode<checkNodeAddressIsIp>,
+     "clustering, addresses"},
+    {"node.host-name.missing", Severity::Warning, checkEachNode<checkMissingNodeHostNames>,
      "clustering, host names"},
-    {"node.host-name.invalid", Severity::Error, eachNode<hostNameInvalid>,
+    {"node.host-name.invalid", Severity::Error, checkEachNode<checkInvalidNodeHostNames>,
      "clustering, host names"},
-    {"node.host-name.duplicate", Severity::Hint, hostNameDuplicate, "clustering, host names"},
-    {"node.home.missing", Severity::Hint, eachNode<homeMissing>, "launcher, installation folder"},
-    {"node.home.not-absolute", Severity::Error, eachNode<homeNotAbsolute>,
+    {"node.host-name.duplicate", Severity::Hint, checkDuplicateNodeHostNames,
+     "clustering, host names"},
+    {"node.home.missing", Severity::Hint, checkEachNode<checkMissingHomePath>,
      "launcher, installation folder"},
-    {"node.home.blank", Severity::Error, eachNode<homeWithBlank>, "launcher, installation folder"},
-    {"node.home.shared", Severity::Error, eachNode<homeShared>, "launcher, process id"},
-    {"node.heap-size.invalid", Severity::Error, eachNode<heapSizeInvalid>, "launcher, heap size"},
-    {"node.like.unknown", Severity::Error, eachNode<likeUnknown>, "files, own files of a node"},
-    {"node.like.missing", Severity::Warning, likeMissing, "files, own files of a node"},
-    {"node.database.missing", Severity::Error, eachNode<databaseMissing>,
+    {"node.home.not-absolute", Severity::Error, checkEachNode<checkHomePathIsAbsolute>,
+     "launcher, installation folder"},
+    {"node.home.blank", Severity::Error, checkEachNode<checkSpacesInHomePath>,
+     "launcher, installation folder"},
+    {"node.home.shared", Severity::Error, checkEachNode<checkDuplicateHomePath>,
+     "launcher, process id"},
+    {"node.heap-size.invalid", Severity::Error, checkEachNode<checkInvalidHeapSize>,
+     "launcher, heap size"},
+    {"node.like.unknown", Severity::Error, checkEachNode<checkUnknownTemplateNode>,
+     "files, own files of a node"},
+    {"node.like.missing", Severity::Warning, checkMissingTemplateNode,
+     "files, own files of a node"},
+    {"node.database.missing", Severity::Error, checkEachNode<checkMissingLocalDatabase>,
      "registry, local registry"},
-    {"node.database.invalid", Severity::Error, eachNode<databaseInvalid>, "databases, jdbc url"},
-    {"node.database.shared", Severity::Error, eachNode<databaseShared>, "registry, local registry"},
-    {"node.database.of-cluster", Severity::Error, eachNode<databaseIsClusters>,
+    {"node.database.invalid", Severity::Error, checkEachNode<checkInvalidLocalDatabaseName>,
+     "databases, jdbc url"},
+    {"node.database.shared", Severity::Error, checkEachNode<checkDuplicateLocalDatabase>,
      "registry, local registry"},
-    {"node.database.secret", Severity::Error, eachNode<databaseUrlSecret>, "databases, sign-in"},
+    {"node.database.of-cluster", Severity::Error, checkEachNode<checkLocalDatabaseIsNotShared>,
+     "registry, local registry"},
+    {"node.database.secret", Severity::Error, checkEachNode<checkPasswordInLocalDatabaseUrl>,
+     "databases, sign-in"},
 };
 
 } // namespace

@@ -12,26 +12,29 @@ namespace das {
 
 namespace {
 
-/// A pack or home that the plan starts from, and how texts call it.
+/// An inspected product pack or installation folder, with the key and name that issues use for it.
 struct SurveyedPack {
     const PackSurvey &survey;
-    QString where;
-    QString name;        ///< "the pack", "receiver1's home"
-    qsizetype node = -1; ///< index of the home's node; -1: the stock pack
+    QString planKey;
+    /// The subject of messages, such as "The product pack" or "The installation folder of
+    /// receiver1".
+    QString name;
+    /// The index of the node that owns the installation folder, or -1 for the product pack.
+    qsizetype nodeIndex = -1;
 
-    bool isHome() const { return node >= 0; }
+    bool isHome() const { return nodeIndex >= 0; }
 };
 
-/// The packs of the plan's product.
-std::vector<SurveyedPack> packsOf(const RuleInput &input)
+/// Returns the product pack and the installation folders that contain the plan's product.
+std::vector<SurveyedPack> surveyedPacksOf(const RuleInput &input)
 {
     std::vector<SurveyedPack> packs;
     if (input.profile == nullptr)
         return packs;
-    const auto add = [&](const PackSurvey &survey, const QString &where, const QString &name,
-                         qsizetype node) {
+    const auto add = [&](const PackSurvey &survey, const QString &planKey, const QString &name,
+                         qsizetype nodeIndex) {
         if (survey.isUsable() && survey.productId == input.profile->id)
-            packs.push_back({survey, where, name, node});
+            packs.push_back({survey, planKey, name, nodeIndex});
     };
     if (input.packs.source)
         add(*input.packs.source, u"source"_s, Text::tr("The product pack"), -1);
@@ -44,21 +47,21 @@ std::vector<SurveyedPack> packsOf(const RuleInput &input)
     return packs;
 }
 
-QString titleOf(const QString &productId)
+QString productTitleOf(const QString &productId)
 {
     const ProductProfile *profile = profileById(productId);
     return profile == nullptr ? productId : profile->title;
 }
 
-void sourceUnusable(const RuleInput &input, Issues &issues)
+void checkUnusableProductPack(const RuleInput &input, Issues &issues)
 {
     if (input.packs.source && !input.packs.source->isUsable())
         issues.add(u"source"_s, Text::tr("The product pack cannot be used"),
                    input.packs.source->problem,
-                   byHand(Text::tr("Choose the pack of a supported product")));
+                   manualFix(Text::tr("Choose the pack of a supported product")));
 }
 
-void sourceOfOther(const RuleInput &input, Issues &issues)
+void checkPackMatchesProduct(const RuleInput &input, Issues &issues)
 {
     const std::optional<PackSurvey> &source = input.packs.source;
     if (!source || !source->isUsable() || source->productId == input.plan.product ||
@@ -66,141 +69,152 @@ void sourceOfOther(const RuleInput &input, Issues &issues)
         return;
     issues.add(u"source"_s,
                Text::tr("The product pack is %1, but the plan is for %2")
-                   .arg(titleOf(source->productId), titleOf(input.plan.product)),
+                   .arg(productTitleOf(source->productId), productTitleOf(input.plan.product)),
                Text::tr("The files differ between versions."),
-               {Text::tr("Change the plan to %1").arg(titleOf(source->productId)),
+               {Text::tr("Change the plan to %1").arg(productTitleOf(source->productId)),
                 [id = source->productId](ClusterPlan &plan) { plan.product = id; }});
 }
 
-void sourceIncomplete(const RuleInput &input, Issues &issues)
+void checkIncompleteProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : packsOf(input))
+    for (const SurveyedPack &pack : surveyedPacksOf(input))
         if (!pack.isHome() && !pack.survey.missing.isEmpty())
-            issues.add(
-                pack.where,
-                Text::tr("%1 is missing in the product pack").arg(someOf(pack.survey.missing)),
-                Text::tr("The nodes need this file."),
-                byHand(Text::tr("Use the original pack, as downloaded")));
+            issues.add(pack.planKey,
+                       Text::tr("%1 is missing in the product pack")
+                           .arg(summarizeNames(pack.survey.missing)),
+                       Text::tr("The nodes need this file."),
+                       manualFix(Text::tr("Use the original pack, as downloaded")));
 }
 
-/// Nothing can be written there; bundles do not need the home.
-void homeUnusable(const RuleInput &input, Issues &issues)
+/// Reports installation folders that do not contain the plan's complete product. This is only a
+/// warning: it prevents deploying to the folder, but not creating node bundles.
+void checkHomeContainsProduct(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home == input.packs.homes.constEnd())
             continue;
-        const bool isOther = home->isUsable() && home->productId != input.plan.product;
-        if (home->isUsable() && !isOther && home->missing.isEmpty())
+        const bool isOtherProduct = home->isUsable() && home->productId != input.plan.product;
+        if (home->isUsable() && !isOtherProduct && home->missing.isEmpty())
             continue;
-        const QString reason = !home->isUsable() ? home->problem
-                               : isOther ? Text::tr("It contains %1.").arg(titleOf(home->productId))
-                                         : Text::tr("%1 is missing.").arg(someOf(home->missing));
+        const QString reason =
+            !home->isUsable() ? home->problem
+            : isOtherProduct  ? Text::tr("It contains %1.").arg(productTitleOf(home->productId))
+                              : Text::tr("%1 is missing.").arg(summarizeNames(home->missing));
         issues.add(nodeKey(i, "home"_L1),
                    Text::tr("The installation folder of %1 does not contain %2")
-                       .arg(nodeLabel(input.plan, i), titleOf(input.plan.product)),
-                   reason, byHand(Text::tr("Unpack the product pack there")));
+                       .arg(nodeLabel(input.plan, i), productTitleOf(input.plan.product)),
+                   reason, manualFix(Text::tr("Unpack the product pack there")));
     }
 }
 
-/// A pack that was copied after it ran carries its id along (facts: event store, node id).
-void nodeId(const RuleInput &input, Issues &issues)
+/// Reports duplicate index node IDs. A product pack that is copied after its first start passes its
+/// ID on to every copy (facts: event store, node id).
+void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
 {
     QHash<QByteArray, qsizetype> owners;
-    for (const SurveyedPack &pack : packsOf(input)) {
+    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
         if (!pack.survey.nodeId)
             continue;
         const QString detail = Text::tr("Indexers treat nodes with the same ID as one node.");
         if (!pack.isHome()) {
             issues.add(
-                pack.where,
+                pack.planKey,
                 Text::tr("The product pack has been started: every node would get its node ID, %1")
                     .arg(pack.survey.nodeId->path),
-                detail, byHand(Text::tr("Use a pack that was never started, or delete the file")));
+                detail,
+                manualFix(Text::tr("Use a pack that was never started, or delete the file")));
             continue;
         }
         const auto owner = owners.constFind(pack.survey.nodeId->id);
         if (owner == owners.constEnd())
-            owners.insert(pack.survey.nodeId->id, pack.node);
+            owners.insert(pack.survey.nodeId->id, pack.nodeIndex);
         else
             issues.add(
-                pack.where,
+                pack.planKey,
                 Text::tr("%1 and %2 have the same node ID")
-                    .arg(nodeLabel(input.plan, *owner), nodeLabel(input.plan, pack.node)),
+                    .arg(nodeLabel(input.plan, *owner), nodeLabel(input.plan, pack.nodeIndex)),
                 detail,
-                byHand(Text::tr("Delete %1 in the installation folder of %2 before it starts")
-                           .arg(pack.survey.nodeId->path, nodeLabel(input.plan, pack.node))));
+                manualFix(
+                    Text::tr("Delete %1 in the installation folder of %2 before it starts")
+                        .arg(pack.survey.nodeId->path, nodeLabel(input.plan, pack.nodeIndex))));
     }
 }
 
-/// A stock pack has no wso2carbon.pid; in a home the process may be alive.
-void processId(const RuleInput &input, Issues &issues)
+/// Reports a running server, and a product pack that has been started before. An original product
+/// pack contains no wso2carbon.pid.
+void checkPidFiles(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : packsOf(input)) {
+    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
         if (!pack.survey.processId || (pack.isHome() && !pack.survey.isRunning))
             continue;
         if (pack.survey.isRunning)
-            issues.add(pack.where,
+            issues.add(pack.planKey,
                        Text::tr("%1 has a running server: process %2")
                            .arg(pack.name, QString::number(*pack.survey.processId)),
                        Text::tr("A server reads its files only when it starts."),
-                       byHand(Text::tr("Stop it before its files change")));
+                       manualFix(Text::tr("Stop it before its files change")));
         else
-            issues.add(pack.where,
+            issues.add(pack.planKey,
                        Text::tr("%1 has been started: it contains a wso2carbon.pid").arg(pack.name),
                        Text::tr("It may contain data of that run."),
-                       byHand(Text::tr("Use a pack that was never started")));
+                       manualFix(Text::tr("Use a pack that was never started")));
     }
 }
 
-/// It replaces the members of axis2.xml (facts: clustering, hazelcast.xml).
-void hazelcastXml(const RuleInput &input, Issues &issues)
+/// Reports a hazelcast.xml file, which overrides the cluster members in axis2.xml
+/// (facts: clustering, hazelcast.xml).
+void checkHazelcastXmlOverride(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : packsOf(input))
+    for (const SurveyedPack &pack : surveyedPacksOf(input))
         if (!pack.survey.hazelcastXml.isEmpty())
-            issues.add(pack.where,
+            issues.add(pack.planKey,
                        Text::tr("%1 has a hazelcast.xml, which overrides the members of this plan")
                            .arg(pack.name),
                        Text::tr("The server then ignores the network settings in axis2.xml."),
-                       byHand(Text::tr("Remove %1").arg(pack.survey.hazelcastXml)));
+                       manualFix(Text::tr("Remove %1").arg(pack.survey.hazelcastXml)));
 }
 
-/// Every *-datasources.xml is loaded, and a name may occur once (facts: files, datasource files).
-void copiesOfDataSources(const RuleInput &input, Issues &issues)
+/// Reports invalid or duplicate datasource files. The server loads every *-datasources.xml, and
+/// each datasource name may occur only once (facts: files, datasource files).
+void checkConflictingDatasourceFiles(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : packsOf(input))
+    for (const SurveyedPack &pack : surveyedPacksOf(input))
         for (const DataSourcesCopy &copy : pack.survey.copies)
             issues.add(
-                pack.where,
+                pack.planKey,
                 copy.repeated.isEmpty()
                     ? Text::tr("%1: the server also loads %2, which is not valid XML")
                           .arg(pack.name, copy.file)
                     : Text::tr("%1: the server also loads %2, which defines %3 again")
-                          .arg(pack.name, copy.file, someOf(copy.repeated)),
+                          .arg(pack.name, copy.file, summarizeNames(copy.repeated)),
                 Text::tr("The server loads every *-datasources.xml in that folder, and no further "
                          "datasource after such an error."),
-                byHand(Text::tr(
+                manualFix(Text::tr(
                     "Remove it, or rename it so that it does not end in -datasources.xml")));
 }
 
-void storeQueriesMissing(const RuleInput &input, Issues &issues)
+void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 {
     const QString server = input.plan.connectionOf(input.plan.databases.processedData).type->title;
-    for (const SurveyedPack &pack : packsOf(input))
+    for (const SurveyedPack &pack : surveyedPacksOf(input))
         if (!pack.survey.withoutInsert.filter(server, Qt::CaseInsensitive).isEmpty())
             issues.add(
-                pack.where,
+                pack.planKey,
                 u"%1: %2"_s.arg(
                     pack.name,
                     Text::tr(
                         "recordMergeQuery and recordInsertQuery are missing in rdbms-config.xml")),
                 {},
-                byHand(Text::tr("Compare rdbms-config.xml with the original file. It may be from "
-                                "an older version")));
+                manualFix(
+                    Text::tr("Compare rdbms-config.xml with the original file. It may be from "
+                             "an older version")));
 }
 
-/// A pack has the scheme multicast and the one member 127.0.0.1 (facts: clustering, members).
-void membershipUnknown(const RuleInput &input, Issues &issues)
+/// Reports nodes that would keep the original membership settings (Membership::Keep). With
+/// multicast and the single member 127.0.0.1, they would not join the cluster (facts: clustering,
+/// members).
+void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
         return;
@@ -208,31 +222,35 @@ void membershipUnknown(const RuleInput &input, Issues &issues)
         return node.snapshot.isEmpty() && node.templateNodeId.isEmpty() &&
                input.packs.homes.value(node.home).edited.isEmpty();
     };
-    for (const SurveyedPack &pack : packsOf(input)) {
-        const bool isUsed = pack.isHome() ? input.plan.nodes[pack.node].templateNodeId.isEmpty()
-                                          : std::ranges::any_of(input.plan.nodes, startsFromPack);
+    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
+        const bool isUsed = pack.isHome()
+                                ? input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty()
+                                : std::ranges::any_of(input.plan.nodes, startsFromPack);
         if (isUsed && pack.survey.edited.filter(u"axis2.xml"_s).isEmpty())
             issues.add(
-                pack.where,
+                pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
                 Text::tr("The plan keeps those of each node. A new node would not join."),
-                byHand(
+                manualFix(
                     Text::tr("Let each new node take the settings of a running node (\"like\")")));
     }
 }
 
-/// Import leaves such a member out of the plan (facts: clustering, split brain).
-void quorumMember(const RuleInput &input, Issues &issues)
+/// Reports that a two-node cluster relies on a third server for its quorum. The import omits that
+/// server from the plan (facts: clustering, split brain).
+void checkQuorumMemberOutsidePlan(const RuleInput &input, Issues &issues)
 {
     if (input.plan.nodes.size() == 2 &&
         std::ranges::any_of(input.packs.homes, &PackSurvey::hasQuorum))
-        issues.add(u"cluster/domain"_s,
-                   Text::tr("The server that counts for the quorum is not in the plan"), {},
-                   byHand(Text::tr("If you change the domain or an address, change it there too")));
+        issues.add(
+            u"cluster/domain"_s,
+            Text::tr("The server that counts for the quorum is not in the plan"), {},
+            manualFix(Text::tr("If you change the domain or an address, change it there too")));
 }
 
-/// (facts: registry, changed mounts)
-void mountMoves(const RuleInput &input, Issues &issues)
+/// Reports a separate config registry database for nodes that have already run with a single one.
+/// Such nodes keep using the old database (facts: registry, changed mounts).
+void checkMovedConfigRegistry(const RuleInput &input, Issues &issues)
 {
     const auto keepsMount = [](const PackSurvey &home) {
         return home.hasOneRegistry && (home.nodeId || home.processId);
@@ -242,115 +260,123 @@ void mountMoves(const RuleInput &input, Issues &issues)
         issues.add(u"databases/configRegistry/name"_s,
                    Text::tr("Nodes that have run keep their config registry in the old database"),
                    Text::tr("The local registry remembers the mount."),
-                   byHand(Text::tr("Use separate databases only for a new cluster")));
+                   manualFix(Text::tr("Use separate databases only for a new cluster")));
 }
 
-/// Either receiver may become the active one, which sends the alerts (facts: event processing,
-/// alerts).
-void mailDiffers(const RuleInput &input, Issues &issues)
+/// Reports receivers with different mail settings. Either receiver can become the active one, which
+/// sends the alerts (facts: event processing, alerts).
+void checkReceiverMailSettings(const RuleInput &input, Issues &issues)
 {
     const SurveyedPack *first = nullptr;
-    const std::vector<SurveyedPack> packs = packsOf(input);
+    const std::vector<SurveyedPack> packs = surveyedPacksOf(input);
     for (const SurveyedPack &pack : packs) {
-        if (!pack.isHome() || !input.plan.nodes[pack.node].roles.testFlag(Role::Receiver))
+        if (!pack.isHome() || !input.plan.nodes[pack.nodeIndex].roles.testFlag(Role::Receiver))
             continue;
         if (first == nullptr)
             first = &pack;
         else if (pack.survey.mail != first->survey.mail)
-            issues.add(
-                pack.where,
-                Text::tr("%1 and %2 have different mail settings")
-                    .arg(nodeLabel(input.plan, first->node), nodeLabel(input.plan, pack.node)),
-                Text::tr("Either of them may send the alerts."),
-                byHand(
-                    Text::tr("Enter the same mail server in output-event-adapters.xml of both")));
+            issues.add(pack.planKey,
+                       Text::tr("%1 and %2 have different mail settings")
+                           .arg(nodeLabel(input.plan, first->nodeIndex),
+                                nodeLabel(input.plan, pack.nodeIndex)),
+                       Text::tr("Either of them may send the alerts."),
+                       manualFix(Text::tr(
+                           "Enter the same mail server in output-event-adapters.xml of both")));
     }
 }
 
-/// What every stock pack says at the places that setting up a cluster changes. A home is there to
-/// be changed.
-void configured(const RuleInput &input, Issues &issues)
+/// Reports a product pack whose cluster settings differ from the original files. Installation
+/// folders are skipped, because they are expected to be configured.
+void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
 {
-    for (const SurveyedPack &pack : packsOf(input)) {
+    for (const SurveyedPack &pack : surveyedPacksOf(input)) {
         if (pack.isHome() || (pack.survey.edited.isEmpty() && !pack.survey.holdsBundle))
             continue;
-        const QString what = pack.survey.edited.isEmpty()
-                                 ? Text::tr("it contains a das-setup folder")
-                                 : someOf(pack.survey.edited);
-        issues.add(
-            pack.where, Text::tr("The product pack was configured before: %1").arg(what),
-            Text::tr("Every node would get these settings, unless the plan changes them."),
-            byHand(Text::tr("Use the original pack. For installed nodes, import their snapshots")));
+        const QString evidence = pack.survey.edited.isEmpty()
+                                     ? Text::tr("it contains a das-setup folder")
+                                     : summarizeNames(pack.survey.edited);
+        issues.add(pack.planKey,
+                   Text::tr("The product pack was configured before: %1").arg(evidence),
+                   Text::tr("Every node would get these settings, unless the plan changes them."),
+                   manualFix(Text::tr(
+                       "Use the original pack. For installed nodes, import their snapshots")));
     }
 }
 
-/// Whether bundles are all that a node gets its jars from.
-bool needsJarsOf(const RuleInput &input, const SurveyedPack &pack)
+/// Returns true if a node depends on the jars in `pack`, rather than copying them from a template
+/// node.
+bool suppliesJarsToNode(const RuleInput &input, const SurveyedPack &pack)
 {
     if (pack.isHome())
-        return input.plan.nodes[pack.node].templateNodeId.isEmpty() ||
+        return input.plan.nodes[pack.nodeIndex].templateNodeId.isEmpty() ||
                !pack.survey.edited.isEmpty();
     return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
         return !input.packs.homes.contains(node.filesPath()) && node.templateNodeId.isEmpty();
     });
 }
 
-/// Packs that lack the same.
-struct Lack {
-    QString what;
+/// A group of product packs or installation folders that lack the same jars.
+struct MissingJarGroup {
+    QString missingJars;
     QList<const SurveyedPack *> packs;
 
-    bool isOfOne() const { return packs.size() == 1; }
-    /// The home, or `shared` where several or the stock pack lack it: one cause is told once.
-    QString where(const QString &shared) const
+    bool hasSinglePack() const { return packs.size() == 1; }
+    /// Returns the plan key for the issue: the key of the installation folder if only one is
+    /// affected, otherwise `sharedKey`, so that a common cause is reported only once.
+    QString planKey(const QString &sharedKey) const
     {
-        return isOfOne() && packs.first()->isHome() ? packs.first()->where : shared;
+        return hasSinglePack() && packs.first()->isHome() ? packs.first()->planKey : sharedKey;
     }
-    /// "The home of receiver1", "The homes of receiver1, receiver2 and analyzer1"
-    QString who(const ClusterPlan &plan) const
+    /// Returns the subject of the message, such as "The installation folder of receiver1".
+    QString messageSubject(const ClusterPlan &plan) const
     {
         QStringList nodes;
         for (const SurveyedPack *pack : packs)
-            nodes.append(pack->isHome() ? nodeLabel(plan, pack->node) : pack->name);
-        return isOfOne() ? packs.first()->name
-                         : Text::tr("The installation folders of %1").arg(someOf(nodes));
+            nodes.append(pack->isHome() ? nodeLabel(plan, pack->nodeIndex) : pack->name);
+        return hasSinglePack()
+                   ? packs.first()->name
+                   : Text::tr("The installation folders of %1").arg(summarizeNames(nodes));
     }
 };
 
-/// `whatLacks` says what a pack lacks; empty: nothing. Homes and stock pack are told of apart.
-QList<Lack> lacksOf(const RuleInput &input, const std::vector<SurveyedPack> &packs,
-                    const std::function<QString(const SurveyedPack &)> &whatLacks)
+/// Groups `packs` by the result of `describeMissing`, which is empty if a pack lacks nothing. The
+/// product pack is never grouped with installation folders.
+QList<MissingJarGroup>
+groupByMissingJars(const RuleInput &input, const std::vector<SurveyedPack> &packs,
+                   const std::function<QString(const SurveyedPack &)> &describeMissing)
 {
-    QList<Lack> lacks;
+    QList<MissingJarGroup> groups;
     for (const SurveyedPack &pack : packs) {
-        const QString what = needsJarsOf(input, pack) ? whatLacks(pack) : QString();
-        const auto same = std::ranges::find_if(lacks, [&](const Lack &lack) {
-            return lack.what == what && lack.packs.first()->isHome() == pack.isHome();
+        const QString missingJars =
+            suppliesJarsToNode(input, pack) ? describeMissing(pack) : QString();
+        const auto existingGroup = std::ranges::find_if(groups, [&](const MissingJarGroup &group) {
+            return group.missingJars == missingJars &&
+                   group.packs.first()->isHome() == pack.isHome();
         });
-        if (what.isEmpty())
+        if (missingJars.isEmpty())
             continue;
-        if (same == lacks.end())
-            lacks.append({what, {&pack}});
+        if (existingGroup == groups.end())
+            groups.append({missingJars, {&pack}});
         else
-            same->packs.append(&pack);
+            existingGroup->packs.append(&pack);
     }
-    return lacks;
+    return groups;
 }
 
-void driversMissing(const RuleInput &input, Issues &issues)
+void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     for (const DatabaseConnection &connection : connectionsWithoutDriver(input.plan)) {
-        const std::vector<SurveyedPack> packs = packsOf(input);
-        const auto driverOf = [&](const SurveyedPack &pack) {
-            const bool isThere = pack.survey.drivers.contains(connection.type->name);
-            return isThere ? QString() : QString(connection.type->title);
+        const std::vector<SurveyedPack> packs = surveyedPacksOf(input);
+        const auto missingDriverOf = [&](const SurveyedPack &pack) {
+            const bool hasDriver = pack.survey.drivers.contains(connection.type->name);
+            return hasDriver ? QString() : QString(connection.type->title);
         };
-        for (const Lack &lack : lacksOf(input, packs, driverOf)) {
+        for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingDriverOf)) {
             issues.add(
-                lack.where(connectionKey(connection, "driverJar"_L1)),
-                (lack.isOfOne() ? Text::tr("%1 has no %2 driver")
-                                : Text::tr("%1 have no %2 driver"))
-                    .arg(lack.who(input.plan), lack.what),
+                group.planKey(connectionKey(connection, "driverJar"_L1)),
+                (group.hasSinglePack() ? Text::tr("%1 has no %2 driver")
+                                       : Text::tr("%1 have no %2 driver"))
+                    .arg(group.messageSubject(input.plan), group.missingJars),
                 Text::tr(
                     "This version loads the %1 driver from %2. Without it, no datasource connects.")
                     .arg(connection.type->jarPrefix, input.profile->driverFolder),
@@ -359,44 +385,49 @@ void driversMissing(const RuleInput &input, Issues &issues)
     }
 }
 
-/// An `svn` on the PATH is no way out: of 1.10 or newer it makes a committing node that commits no
-/// new file and reports success (facts: subversion, client libraries).
-void svnClientMissing(const RuleInput &input, Issues &issues)
+/// Reports missing SVN client libraries. An `svn` program on the PATH is no substitute: from
+/// version 1.10 on, the node reports success but commits no new files (facts: subversion, client
+/// libraries).
+void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)
         return;
     const QStringList &jars = input.plan.deploymentSync.clientJars;
-    const std::vector<SurveyedPack> packs = packsOf(input);
-    const auto clientOf = [&](const SurveyedPack &pack) {
+    const std::vector<SurveyedPack> packs = surveyedPacksOf(input);
+    const auto missingSvnJarsOf = [&](const SurveyedPack &pack) {
         return namesOf(missingSvnJars(jars + pack.survey.libraries)).join(u", "_s);
     };
-    for (const Lack &lack : lacksOf(input, packs, clientOf)) {
-        issues.add(lack.where(u"deploymentSync/clientJars"_s),
-                   (lack.isOfOne() ? Text::tr("%1 needs SVN client libraries")
-                                   : Text::tr("%1 need SVN client libraries"))
-                       .arg(lack.who(input.plan)),
-                   Text::tr("Without them, nothing is synchronized.") + u' ' + lack.what,
+    for (const MissingJarGroup &group : groupByMissingJars(input, packs, missingSvnJarsOf)) {
+        issues.add(group.planKey(u"deploymentSync/clientJars"_s),
+                   (group.hasSinglePack() ? Text::tr("%1 needs SVN client libraries")
+                                          : Text::tr("%1 need SVN client libraries"))
+                       .arg(group.messageSubject(input.plan)),
+                   Text::tr("Without them, nothing is synchronized.") + u' ' + group.missingJars,
                    svnClientFix(input));
     }
 }
 
 constexpr Rule kPackRules[] = {
-    {"pack.unusable", Severity::Error, sourceUnusable, "versions, product packs"},
-    {"pack.product", Severity::Error, sourceOfOther, "versions, product packs"},
-    {"pack.incomplete", Severity::Error, sourceIncomplete, "versions, product packs"},
-    {"pack.home", Severity::Warning, homeUnusable, "versions, product packs"},
-    {"pack.node-id", Severity::Warning, nodeId, "event store, node id"},
-    {"pack.pid", Severity::Warning, processId, "launcher, process id"},
-    {"pack.hazelcast", Severity::Warning, hazelcastXml, "clustering, hazelcast.xml"},
-    {"pack.datasources", Severity::Warning, copiesOfDataSources, "files, datasource files"},
-    {"pack.store-queries", Severity::Warning, storeQueriesMissing, "databases, older settings"},
-    {"pack.membership", Severity::Warning, membershipUnknown, "clustering, members"},
-    {"pack.quorum", Severity::Hint, quorumMember, "clustering, split brain"},
-    {"pack.mount", Severity::Warning, mountMoves, "registry, changed mounts"},
-    {"pack.mail", Severity::Warning, mailDiffers, "event processing, alerts"},
-    {"pack.configured", Severity::Warning, configured, "versions, product packs"},
-    {"pack.driver", Severity::Warning, driversMissing, "databases, drivers"},
-    {"pack.svn-client", Severity::Warning, svnClientMissing, "subversion, client libraries"},
+    {"pack.unusable", Severity::Error, checkUnusableProductPack, "versions, product packs"},
+    {"pack.product", Severity::Error, checkPackMatchesProduct, "versions, product packs"},
+    {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs"},
+    {"pack.home", Severity::Warning, checkHomeContainsProduct, "versions, product packs"},
+    {"pack.node-id", Severity::Warning, checkDuplicateIndexNodeIds, "event store, node id"},
+    {"pack.pid", Severity::Warning, checkPidFiles, "launcher, process id"},
+    {"pack.hazelcast", Severity::Warning, checkHazelcastXmlOverride, "clustering, hazelcast.xml"},
+    {"pack.datasources", Severity::Warning, checkConflictingDatasourceFiles,
+     "files, datasource files"},
+    {"pack.store-queries", Severity::Warning, checkMissingRecordStoreQueries,
+     "databases, older settings"},
+    {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members"},
+    {"pack.quorum", Severity::Hint, checkQuorumMemberOutsidePlan, "clustering, split brain"},
+    {"pack.mount", Severity::Warning, checkMovedConfigRegistry, "registry, changed mounts"},
+    {"pack.mail", Severity::Warning, checkReceiverMailSettings, "event processing, alerts"},
+    {"pack.configured", Severity::Warning, checkPreconfiguredProductPack,
+     "versions, product packs"},
+    {"pack.driver", Severity::Warning, checkDriversMissingFromPacks, "databases, drivers"},
+    {"pack.svn-client", Severity::Warning, checkSvnClientMissingFromPacks,
+     "subversion, client libraries"},
 };
 
 } // namespace

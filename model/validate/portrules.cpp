@@ -17,28 +17,30 @@ bool isHazelcast(const EffectivePort &port)
     return port.id == "hazelcast"_L1;
 }
 
-/// One number that two nodes of a machine open.
-struct Collision {
+/// A port number that two nodes on the same host both open.
+struct PortCollision {
     const EffectivePort *left = nullptr;
     const EffectivePort *right = nullptr;
 
     int number() const { return left->number; }
 };
 
-/// The pairs of equal numbers, which point into both lists; two Hazelcast ports are the business
-/// of cluster.port.shared.
-QList<Collision> collisionsOf(const QList<EffectivePort> &left, const QList<EffectivePort> &right)
+/// Returns the pairs of ports with equal numbers, as pointers into both lists. Skips a pair of two
+/// cluster ports, which the rule "cluster.port.shared" reports.
+QList<PortCollision> collisionsOf(const QList<EffectivePort> &left,
+                                  const QList<EffectivePort> &right)
 {
-    QList<Collision> collisions;
-    for (const EffectivePort &a : left)
-        for (const EffectivePort &b : right)
-            if (a.number == b.number && !(isHazelcast(a) && isHazelcast(b)))
-                collisions.append(Collision{&a, &b});
+    QList<PortCollision> collisions;
+    for (const EffectivePort &leftPort : left)
+        for (const EffectivePort &rightPort : right)
+            if (leftPort.number == rightPort.number &&
+                !(isHazelcast(leftPort) && isHazelcast(rightPort)))
+                collisions.append(PortCollision{&leftPort, &rightPort});
     return collisions;
 }
 
-/// The numbers that one node opens twice.
-QList<int> numbersTwice(const QList<EffectivePort> &ports)
+/// Returns the port numbers that occur more than once in `ports`.
+QList<int> duplicatePortNumbers(const QList<EffectivePort> &ports)
 {
     QList<int> numbers;
     for (qsizetype i = 0; i < ports.size(); ++i)
@@ -48,13 +50,13 @@ QList<int> numbersTwice(const QList<EffectivePort> &ports)
     return numbers;
 }
 
-bool isOneMachine(const NodePlan &left, const NodePlan &right)
+bool areOnSameHost(const NodePlan &left, const NodePlan &right)
 {
     const QStringView ip = QStringView(left.ip).trimmed();
     return !ip.isEmpty() && ip == QStringView(right.ip).trimmed();
 }
 
-QString listed(const QList<int> &numbers)
+QString joinPortNumbers(const QList<int> &numbers)
 {
     QStringList texts;
     for (const int number : numbers)
@@ -62,10 +64,10 @@ QString listed(const QList<int> &numbers)
     return texts.join(u", "_s);
 }
 
-QList<int> numbersOf(const QList<Collision> &collisions)
+QList<int> collidingPortNumbers(const QList<PortCollision> &collisions)
 {
     QList<int> numbers;
-    for (const Collision &collision : collisions)
+    for (const PortCollision &collision : collisions)
         if (!numbers.contains(collision.number()))
             numbers.append(collision.number());
     return numbers;
@@ -75,7 +77,7 @@ Fix portFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> port = FreePorts(input.plan, input.profile).findFreeClusterPort(index);
     if (!port)
-        return byHand(Text::tr("Choose a free port"));
+        return manualFix(Text::tr("Choose a free port"));
     return nodeFix(
         Text::tr("Use port %1 for %2").arg(QString::number(*port), nodeLabel(input.plan, index)),
         index, [value = *port](NodePlan &node) { node.port = value; });
@@ -85,13 +87,13 @@ Fix offsetFix(const RuleInput &input, qsizetype index)
 {
     const std::optional<int> offset = FreePorts(input.plan, input.profile).findFreeOffset(index);
     if (!offset)
-        return byHand(Text::tr("Move the nodes to different hosts"));
+        return manualFix(Text::tr("Move the nodes to different hosts"));
     return nodeFix(Text::tr("Use port offset %1 for %2")
                        .arg(QString::number(*offset), nodeLabel(input.plan, index)),
                    index, [value = *offset](NodePlan &node) { node.portOffset = value; });
 }
 
-void portRange(const RuleInput &input, Issues &issues)
+void checkClusterPortRange(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
         if (!isPort(input.plan.nodes[i].port))
@@ -100,13 +102,14 @@ void portRange(const RuleInput &input, Issues &issues)
                        Text::tr("Enter a port from 1 to 65535."), portFix(input, i));
 }
 
-/// No offset moves localMemberPort (facts: clustering, port).
-void portShared(const RuleInput &input, Issues &issues)
+/// Reports nodes on one host that have the same cluster port. The port offset does not apply to
+/// that port (facts: clustering, port).
+void checkDuplicateClusterPorts(const RuleInput &input, Issues &issues)
 {
     const QList<NodePlan> &nodes = input.plan.nodes;
     for (qsizetype j = 1; j < nodes.size(); ++j) {
         for (qsizetype i = 0; i < j; ++i) {
-            if (!isOneMachine(nodes[i], nodes[j]) || nodes[i].port != nodes[j].port)
+            if (!areOnSameHost(nodes[i], nodes[j]) || nodes[i].port != nodes[j].port)
                 continue;
             issues.add(nodeKey(j, "port"_L1),
                        Text::tr("%1 and %2 have the same address and port, %3:%4")
@@ -120,7 +123,7 @@ void portShared(const RuleInput &input, Issues &issues)
     }
 }
 
-void offsetRange(const RuleInput &input, Issues &issues)
+void checkPortOffsetRange(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
@@ -130,110 +133,119 @@ void offsetRange(const RuleInput &input, Issues &issues)
                 highest = std::max(highest, port.number);
         if (node.portOffset >= 0 && highest <= 65535)
             continue;
-        const int stock = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
-        const int better = FreePorts(input.plan, input.profile).findFreeOffset(i).value_or(stock);
+        const int defaultOffset = input.profile == nullptr ? 0 : input.profile->traits.portOffset;
+        const int suggestedOffset =
+            FreePorts(input.plan, input.profile).findFreeOffset(i).value_or(defaultOffset);
         issues.add(
             nodeKey(i, "portOffset"_L1),
             Text::tr("Port offset %1 is not valid").arg(node.portOffset),
             node.portOffset < 0
                 ? Text::tr("The port offset must be 0 or more.")
                 : Text::tr("A port would become %1. The highest port is 65535.").arg(highest),
-            nodeFix(Text::tr("Use port offset %1").arg(better), i,
-                    [better](NodePlan &changed) { changed.portOffset = better; }));
+            nodeFix(
+                Text::tr("Use port offset %1").arg(suggestedOffset), i,
+                [suggestedOffset](NodePlan &changed) { changed.portOffset = suggestedOffset; }));
     }
 }
 
-void portsTwice(const RuleInput &input, Issues &issues)
+void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.nodes.size(); ++i) {
         const NodePlan &node = input.plan.nodes[i];
-        const QList<int> numbers = numbersTwice(input.ports[i]);
+        const QList<int> numbers = duplicatePortNumbers(input.ports[i]);
         if (numbers.isEmpty())
             continue;
-        // By Hazelcast port where that is what is in the way, else by offset.
-        const bool hazelcast = numbers.contains(node.port);
-        issues.add(nodeKey(i, hazelcast ? "port"_L1 : "portOffset"_L1),
-                   Text::tr("%1 opens %2 twice").arg(nodeLabel(input.plan, i), listed(numbers)),
-                   Text::tr("Two of its services use this port."),
-                   hazelcast ? portFix(input, i) : offsetFix(input, i));
+        // If the cluster port is involved, the fix changes that port. Otherwise it changes the port
+        // offset.
+        const bool involvesClusterPort = numbers.contains(node.port);
+        issues.add(
+            nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),
+            Text::tr("%1 opens %2 twice").arg(nodeLabel(input.plan, i), joinPortNumbers(numbers)),
+            Text::tr("Two of its services use this port."),
+            involvesClusterPort ? portFix(input, i) : offsetFix(input, i));
     }
 }
 
-/// "receiver1 and receiver2 both open 192.168.48.205:10005 (JMX registry, HA management)"
-QString meetingText(const ClusterPlan &plan, qsizetype leftNode, qsizetype rightNode,
-                    const QList<Collision> &collisions)
+/// Returns the message for a port collision, such as "receiver1 and receiver2 both open
+/// 192.0.2.1:10005 (JMX registry, HA management)".
+QString collisionMessage(const ClusterPlan &plan, qsizetype leftNode, qsizetype rightNode,
+                         const QList<PortCollision> &collisions)
 {
-    const Collision &first = collisions.first();
-    const QString what = first.left->description == first.right->description
-                             ? first.left->description
-                             : first.left->description + u", "_s + first.right->description;
-    const QString place =
-        u"%1:%2 (%3)"_s.arg(plan.nodes[rightNode].ip, QString::number(first.number()), what);
+    const PortCollision &first = collisions.first();
+    const QString services = first.left->description == first.right->description
+                                 ? first.left->description
+                                 : first.left->description + u", "_s + first.right->description;
+    const QString portText =
+        u"%1:%2 (%3)"_s.arg(plan.nodes[rightNode].ip, QString::number(first.number()), services);
     const QString left = nodeLabel(plan, leftNode);
     const QString right = nodeLabel(plan, rightNode);
-    const qsizetype further = numbersOf(collisions).size() - 1;
-    if (further == 0)
-        return Text::tr("%1 and %2 both open %3").arg(left, right, place);
+    const qsizetype furtherPortCount = collidingPortNumbers(collisions).size() - 1;
+    if (furtherPortCount == 0)
+        return Text::tr("%1 and %2 both open %3").arg(left, right, portText);
     return Text::tr("%1 and %2 both open %3, and further ports: %4")
-        .arg(left, right, place, QString::number(further));
+        .arg(left, right, portText, QString::number(furtherPortCount));
 }
 
-/// Two nodes of one machine; `told` are the ports that were named beside an earlier node.
-void pairCollides(const RuleInput &input, qsizetype left, qsizetype right, QSet<int> &told,
-                  Issues &issues)
+/// Reports the port collisions between the nodes at the indexes `left` and `right`, which share a
+/// host. `reportedPorts` tracks the ports already reported for `right`, to avoid duplicate issues.
+void checkNodePairPorts(const RuleInput &input, qsizetype left, qsizetype right,
+                        QSet<int> &reportedPorts, Issues &issues)
 {
-    QList<Collision> ofLeftHazelcast;
-    QList<Collision> ofRightHazelcast;
-    QList<Collision> ofOffsets;
-    for (const Collision &collision : collisionsOf(input.ports[left], input.ports[right])) {
+    QList<PortCollision> leftClusterPortCollisions;
+    QList<PortCollision> rightClusterPortCollisions;
+    QList<PortCollision> offsetCollisions;
+    for (const PortCollision &collision : collisionsOf(input.ports[left], input.ports[right])) {
         if (isHazelcast(*collision.left))
-            ofLeftHazelcast.append(collision);
+            leftClusterPortCollisions.append(collision);
         else if (isHazelcast(*collision.right))
-            ofRightHazelcast.append(collision);
-        else if (!told.contains(collision.number()))
-            ofOffsets.append(collision);
+            rightClusterPortCollisions.append(collision);
+        else if (!reportedPorts.contains(collision.number()))
+            offsetCollisions.append(collision);
     }
-    for (const int number : numbersOf(ofOffsets))
-        told.insert(number);
-    // No offset moves a Hazelcast port, so that one is the wrong one.
-    const auto tellHazelcast = [&](const QList<Collision> &collisions, qsizetype wrong) {
+    for (const int number : collidingPortNumbers(offsetCollisions))
+        reportedPorts.insert(number);
+    // The port offset does not apply to a cluster port, so the fix must change that port itself.
+    const auto reportClusterPort = [&](const QList<PortCollision> &collisions,
+                                       qsizetype nodeIndex) {
         if (!collisions.isEmpty())
             issues.add(
-                nodeKey(wrong, "port"_L1), meetingText(input.plan, left, right, collisions),
+                nodeKey(nodeIndex, "port"_L1),
+                collisionMessage(input.plan, left, right, collisions),
                 Text::tr("No other service on the host may use the cluster port. The port offset "
                          "does not change it."),
-                portFix(input, wrong));
+                portFix(input, nodeIndex));
     };
-    tellHazelcast(ofLeftHazelcast, left);
-    tellHazelcast(ofRightHazelcast, right);
-    if (!ofOffsets.isEmpty())
-        issues.add(nodeKey(right, "portOffset"_L1), meetingText(input.plan, left, right, ofOffsets),
+    reportClusterPort(leftClusterPortCollisions, left);
+    reportClusterPort(rightClusterPortCollisions, right);
+    if (!offsetCollisions.isEmpty())
+        issues.add(nodeKey(right, "portOffset"_L1),
+                   collisionMessage(input.plan, left, right, offsetCollisions),
                    Text::tr("Both run on %1. The second one would fail to start. Nodes on one host "
                             "need different port offsets.")
-                       .arg(listed(numbersOf(ofOffsets))),
+                       .arg(joinPortNumbers(collidingPortNumbers(offsetCollisions))),
                    offsetFix(input, right));
 }
 
-/// Every pair on one machine. Where several nodes meet on the same ports, each is named once,
-/// beside the first that has them.
-void portsCollide(const RuleInput &input, Issues &issues)
+/// Reports port collisions for every pair of nodes on the same host. If more than two nodes open a
+/// port, each later node is reported once, together with the first node that opens it.
+void checkPortCollisionsBetweenNodes(const RuleInput &input, Issues &issues)
 {
     const QList<NodePlan> &nodes = input.plan.nodes;
     for (qsizetype j = 1; j < nodes.size(); ++j) {
-        QSet<int> told;
+        QSet<int> reportedPorts;
         for (qsizetype i = 0; i < j; ++i) {
-            if (isOneMachine(nodes[i], nodes[j]))
-                pairCollides(input, i, j, told, issues);
+            if (areOnSameHost(nodes[i], nodes[j]))
+                checkNodePairPorts(input, i, j, reportedPorts, issues);
         }
     }
 }
 
 constexpr Rule kPortRules[] = {
-    {"node.port.range", Severity::Error, portRange, "ports, port offset"},
-    {"cluster.port.shared", Severity::Error, portShared, "clustering, port"},
-    {"node.offset.range", Severity::Error, offsetRange, "ports, port offset"},
-    {"node.ports.twice", Severity::Error, portsTwice, "ports, collisions"},
-    {"node.ports.collide", Severity::Error, portsCollide, "ports, collisions"},
+    {"node.port.range", Severity::Error, checkClusterPortRange, "ports, port offset"},
+    {"cluster.port.shared", Severity::Error, checkDuplicateClusterPorts, "clustering, port"},
+    {"node.offset.range", Severity::Error, checkPortOffsetRange, "ports, port offset"},
+    {"node.ports.twice", Severity::Error, checkPortCollisionsWithinNode, "ports, collisions"},
+    {"node.ports.collide", Severity::Error, checkPortCollisionsBetweenNodes, "ports, collisions"},
 };
 
 } // namespace

@@ -4,7 +4,7 @@
 
 namespace das {
 
-/// Why a rule is there; nullptr if there is no rule of that id.
-const ProductFact *factBehind(const QString &ruleId);
+/// Returns the product fact that justifies the rule `ruleId`, or nullptr if there is no such rule.
+const ProductFact *factForRule(const QString &ruleId);
 
 } // namespace das

@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// The internal interface between validate() and the rule tables. Each *rules.cpp file contains the
+/// rules of one topic.
 #include "pack/jars.h"
 #include "plan/planvalues.h"
 #include "profile/ports.h"
@@ -9,64 +12,83 @@
 
 namespace das {
 
-/// Takes what the rules find; knows which rule is speaking.
+/// Collects the issues that rules report, and labels each with the ID and severity of the current
+/// rule.
 class Issues {
 public:
-    /// `fix.label` must be filled.
-    void add(const QString &where, const QString &message, const QString &detail, Fix fix);
+    /// Adds an issue about the value at `planKey`. `fix.label` must not be empty.
+    void add(const QString &planKey, const QString &message, const QString &detail, Fix fix);
 
 private:
     friend QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                                  const PackSurveys &packs);
 
-    /// Leaves out what else is wrong where an IPv6 address stands: other rules take it for a
-    /// mistyped name.
-    void keepOnlyIpv6();
+    /// Removes all other issues about a value that has an IPv6 issue. Other rules would
+    /// misleadingly report the IPv6 address as an invalid host name.
+    void removeIssuesHiddenByIpv6();
 
     QString m_ruleId;
     Severity m_severity = Severity::Error;
-    QList<Issue> m_list;
+    QList<Issue> m_issues;
 };
 
-/// What the rules look at. `profile` is nullptr for a product nobody knows; a rule that needs one
-/// then says nothing.
+/// The data that rules examine. `profile` is null if the product is not supported; rules that need
+/// a profile then report nothing.
 struct RuleInput {
     const ClusterPlan &plan;
     const ProductProfile *profile = nullptr;
-    QList<QList<EffectivePort>> ports; ///< of each node; empty lists without a profile
+    /// The ports of each node, in plan order. The lists are empty if `profile` is null.
+    QList<QList<EffectivePort>> ports;
     const PackSurveys &packs;
     QList<PlanValue> values;
 
-    /// Whether the packs themselves tell which jars are missing.
-    bool knowsJars() const;
-    /// What is known of a jar that the plan names.
+    /// Returns true if the product pack or all installation folders have been inspected, so that
+    /// the pack rules can report exactly which jars are missing.
+    bool hasInspectedPacks() const;
+    /// Returns the properties of the jar at `path`. If the jar has not been inspected, the
+    /// properties are inferred from its file name.
     JarSurvey jar(const QString &path) const;
 };
 
-/// Names a driver that lies on this machine, or else says which one to get and where.
+/// Returns a fix that selects a suitable JDBC driver found on this computer. If there is none, the
+/// fix is an instruction to download one.
 Fix driverFix(const RuleInput &input, const DatabaseConnection &connection);
-/// The same for the jars of the Subversion client.
+/// Returns a fix that selects the SVN client libraries found on this computer. If any are missing,
+/// the fix is an instruction to download them.
 Fix svnClientFix(const RuleInput &input);
 
-/// One row of a rule table. A new rule is a function and a row in the file of its topic.
+/// One row of a rule table. To add a rule, add a function and a row in the file for its topic.
 struct Rule {
     const char *id;
     Severity severity;
     void (*check)(const RuleInput &input, Issues &issues);
-    const char *fact; ///< why, as in profile/productfacts.h: "clustering, members"
+    /// The name of the ProductFact that justifies the rule, such as "clustering, members".
+    const char *fact;
 };
 
-std::span<const Rule> clusterRules();    ///< product, pattern, roles, domain
-std::span<const Rule> nodeRules();       ///< ids, addresses, names, homes, databases of nodes
-std::span<const Rule> portRules();       ///< ports and offsets
-std::span<const Rule> connectionRules(); ///< the server of the databases, the URL, the driver
-std::span<const Rule> databaseRules();   ///< the names of the databases
-std::span<const Rule> storeRules();      ///< HBase, HDFS and the hosts table
-std::span<const Rule> jarRules();        ///< what the driver and the Subversion client are
-std::span<const Rule> syncRules();       ///< the deployment synchronizer
+/// Returns the rules about the product, the deployment pattern, the roles and the cluster domain.
+std::span<const Rule> clusterRules();
+/// Returns the rules about each node's ID, address, host names, installation folder and database.
+std::span<const Rule> nodeRules();
+/// Returns the rules about ports and port offsets.
+std::span<const Rule> portRules();
+/// Returns the rules about database servers, JDBC URLs and driver classes.
+std::span<const Rule> connectionRules();
+/// Returns the rules about the names and locations of the shared databases.
+std::span<const Rule> databaseRules();
+/// Returns the rules about HBase, HDFS and the hosts table.
+std::span<const Rule> storeRules();
+/// Returns the rules about the contents of the JDBC driver jars and the SVN client libraries.
+std::span<const Rule> jarRules();
+/// Returns the rules about the deployment synchronizer.
+std::span<const Rule> syncRules();
+/// Returns the rules about the number of Spark masters and Spark's symbolic link.
 std::span<const Rule> sparkRules();
-std::span<const Rule> packRules();  ///< what lies in the stock pack and in the homes
-std::span<const Rule> stockRules(); ///< what must not stay as the pack brought it
-std::span<const Rule> textRules();  ///< what no value may hold
+/// Returns the rules about the contents of the product pack and the installation folders.
+std::span<const Rule> packRules();
+/// Returns the rules about default passwords, default keys and expiring certificates.
+std::span<const Rule> stockRules();
+/// Returns the rules about characters and patterns that are not allowed in any text value.
+std::span<const Rule> textRules();
 
 } // namespace das

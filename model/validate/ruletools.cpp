@@ -29,9 +29,10 @@ QString nodeLabel(const ClusterPlan &plan, qsizetype index)
     return id.isEmpty() ? Text::tr("node %1").arg(index + 1) : id;
 }
 
-QString someOf(const QStringList &names)
+QString summarizeNames(const QStringList &names)
 {
-    return firstNames(names, names.size() == 4 ? 4 : 3); // "and 1 more" is no shorter
+    // List all of four names, because "and 1 more" would be no shorter than the fourth name.
+    return firstNames(names, names.size() == 4 ? 4 : 3);
 }
 
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply)
@@ -42,18 +43,19 @@ Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> appl
             }};
 }
 
-Fix byHand(QString label)
+Fix manualFix(QString label)
 {
     return {std::move(label), {}};
 }
 
-Fix absolutePath(const QString &path,
-                 const std::function<void(ClusterPlan &, const QString &)> &set)
+Fix absolutePathFix(const QString &path,
+                    const std::function<void(ClusterPlan &, const QString &)> &setPath)
 {
     if (path.startsWith(u'~'))
-        return byHand(Text::tr("Enter the full path"));
-    const QString whole = u'/' + path;
-    return {Text::tr("Use %1").arg(whole), [whole, set](ClusterPlan &plan) { set(plan, whole); }};
+        return manualFix(Text::tr("Enter the full path"));
+    const QString absolutePath = u'/' + path;
+    return {Text::tr("Use %1").arg(absolutePath),
+            [absolutePath, setPath](ClusterPlan &plan) { setPath(plan, absolutePath); }};
 }
 
 bool isIpv4(QStringView text)
@@ -74,15 +76,16 @@ bool isHostName(QStringView text)
     static const QRegularExpression pattern(
         u"\\A[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?"
         "(?:\\.[A-Za-z0-9](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9])?)*\\z"_s);
-    // No name ends in a number: that is an address, or one that was mistyped.
-    static const QRegularExpression number(u"(?:\\A|\\.)[0-9]+\\z"_s);
-    return text.size() <= 253 && matches(pattern, text) && (isIpv4(text) || !matches(number, text));
+    // A host name never ends in a numeric label, so such a text must be a valid IPv4 address.
+    static const QRegularExpression numericLastLabel(u"(?:\\A|\\.)[0-9]+\\z"_s);
+    return text.size() <= 253 && matches(pattern, text) &&
+           (isIpv4(text) || !matches(numericLastLabel, text));
 }
 
 bool isAbsolutePath(QStringView path)
 {
-    static const QRegularExpression windows(u"\\A(?:[A-Za-z]:[\\\\/]|\\\\\\\\)"_s);
-    return path.startsWith(u'/') || matches(windows, path);
+    static const QRegularExpression windowsRoot(u"\\A(?:[A-Za-z]:[\\\\/]|\\\\\\\\)"_s);
+    return path.startsWith(u'/') || matches(windowsRoot, path);
 }
 
 QString hostOf(QStringView endpoint)
@@ -138,14 +141,15 @@ QString withoutUrlOption(const QString &urlOptions, const QString &name)
 
 bool isUnsupportedMariaDbDriver(const QVersionNumber &version)
 {
-    const auto isFrom = [&version](const QVersionNumber &from, const QVersionNumber &until) {
+    const auto isInRange = [&version](const QVersionNumber &from, const QVersionNumber &until) {
         return version >= from && version < until;
     };
-    return isFrom({1, 8}, {2, 0}) || isFrom({2, 4, 0}, {2, 4, 4}) || version.majorVersion() >= 4;
+    return isInRange({1, 8}, {2, 0}) || isInRange({2, 4, 0}, {2, 4, 4}) ||
+           version.majorVersion() >= 4;
 }
 
-// It reports a database for which analytics has no settings, and from 3 on does not take
-// jdbc:mysql.
+// From version 2.4 on, the MariaDB driver reports a database product name that the analytics
+// components do not recognize. From version 3 on, it also rejects jdbc:mysql URLs by default.
 QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions)
 {
     if (isUnsupportedMariaDbDriver(version))
@@ -155,9 +159,10 @@ QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &
         needed.append(u"permitMysqlScheme=true"_s);
     if (version.isNull() || version >= QVersionNumber(2, 4))
         needed.append(u"useMysqlMetadata=true"_s);
-    const QStringList given = urlOptions.split(u'&');
-    needed.removeIf(
-        [&given](const QString &option) { return given.contains(option, Qt::CaseInsensitive); });
+    const QStringList existingOptions = urlOptions.split(u'&');
+    needed.removeIf([&existingOptions](const QString &option) {
+        return existingOptions.contains(option, Qt::CaseInsensitive);
+    });
     return needed;
 }
 

@@ -12,48 +12,55 @@
 
 namespace das {
 
-/// "nodes/1/port"
+/// Returns the plan key of a setting of the node at `index`, such as "nodes/1/port".
 QString nodeKey(qsizetype index, QLatin1StringView key);
-/// The node's id, or "node 2" where it has none.
+/// Returns the node's ID for use in a message, or a label such as "node 2" if the ID is empty.
 QString nodeLabel(const ClusterPlan &plan, qsizetype index);
-/// "a, b, c and 4 more"
-QString someOf(const QStringList &names);
-/// A correction of one node, which does nothing once the node is gone.
+/// Joins `names` for a message and shortens a long list, as in "a, b, c and 4 more".
+QString summarizeNames(const QStringList &names);
+/// Returns a fix that calls `apply` on the node at `index`. The fix does nothing if the plan no
+/// longer has a node at that index.
 Fix nodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> apply);
-/// A fix that only a person can make.
-Fix byHand(QString label);
-/// "Use /opt/das" for a path that lacks its slash. What ~ is differs by account: that is for a
-/// person.
-Fix absolutePath(const QString &path,
-                 const std::function<void(ClusterPlan &, const QString &)> &set);
+/// Returns a fix that only instructs the user and cannot be applied automatically.
+Fix manualFix(QString label);
+/// Returns a fix that prepends "/" to the relative `path` and stores the result through `setPath`.
+/// A path that starts with "~" gets a manual fix, because its meaning depends on the user.
+Fix absolutePathFix(const QString &path,
+                    const std::function<void(ClusterPlan &, const QString &)> &setPath);
 
-bool isIpv4(QStringView text);     ///< dotted quad
-bool isLoopback(QStringView host); ///< 127.0.0.0/8, ::1 or localhost
-bool isHostName(
-    QStringView text); ///< by RFC 1123, or with underscores as containers have it; or an address
+/// Returns true if `text` is an IPv4 address in dotted decimal notation.
+bool isIpv4(QStringView text);
+/// Returns true if `host` is "localhost", "::1" or an address in 127.0.0.0/8.
+bool isLoopback(QStringView host);
+/// Returns true if `text` is an RFC 1123 host name or an IPv4 address. Underscores are also
+/// accepted, because container names often contain them.
+bool isHostName(QStringView text);
+/// Returns true if `path` is an absolute Unix or Windows path.
 bool isAbsolutePath(QStringView path);
-/// "host:port" or "host".
+/// Returns the host part of `endpoint`, which has the form "host:port" or "host".
 QString hostOf(QStringView endpoint);
-/// "host:port" with a name and a port that may be.
+/// Returns true if `text` has the form "host:port" with a valid host name and port.
 bool isEndpoint(QStringView text);
-/// What a database server takes without quotes and every file of the pack can carry.
+/// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at
+/// most 64 letters, digits, underscores, hyphens and dollar signs.
 bool isDatabaseName(QStringView name);
-/// Whether the product's record tables have ten VARCHAR(4000) (stock rdbms-config.xml): those of
-/// DAS itself have none.
+/// Returns true if the product's record tables have ten VARCHAR(4000) columns, as defined in the
+/// original rdbms-config.xml. This applies to every product except DAS itself.
 bool hasWideRecords(const ProductProfile &profile);
-/// The value of an option of "key=value&key=value"; empty if it is not there. Names count without
-/// case.
+/// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
+/// empty string if it is absent. Parameter names are case-insensitive.
 QString urlOption(const QString &urlOptions, const QString &name);
-/// The options without that one.
+/// Returns `urlOptions` without the URL parameter `name`.
 QString withoutUrlOption(const QString &urlOptions, const QString &name);
-/// Whether no option makes this version of MariaDB Connector/J serve the products, as seen
-/// with 1.5.9 to 4.0.0.
+/// Returns true if this version of MariaDB Connector/J does not work with the products, regardless
+/// of URL parameters. The version ranges come from tests with versions 1.5.9 to 4.0.0.
 bool isUnsupportedMariaDbDriver(const QVersionNumber &version);
-/// The options that it needs and the URLs lack, as "key=value"; none where none helps.
+/// Returns the URL parameters ("key=value") that this version of MariaDB Connector/J requires and
+/// `urlOptions` lacks. Returns an empty list for an unsupported version.
 QStringList missingMariaDbOptions(const QVersionNumber &version, const QString &urlOptions);
-/// As the guides call Spark's link to the installation folder.
-inline constexpr QLatin1StringView kUsualLink{"/home/das_symlink"};
-/// Whether these nodes, as far as they have one, have more than one path of an installation folder.
+/// The path that WSO2's guides use for Spark's symbolic link to the installation folder.
+inline constexpr QLatin1StringView kDefaultSparkLink{"/home/das_symlink"};
+/// Returns true if the installation folders of `nodes` have different paths. Ignores empty paths.
 bool haveDifferentHomes(const QList<NodePlan> &nodes);
 
 } // namespace das

@@ -10,14 +10,15 @@ namespace das {
 
 namespace {
 
-Fix useMasters(qsizetype count)
+Fix masterCountFix(qsizetype count)
 {
     return {Text::tr("Use %1").arg(count),
             [count](ClusterPlan &plan) { plan.spark.masterCount = int(count); }};
 }
 
-/// Workers start only once that many masters have registered (facts: spark, masters).
-void mastersTooMany(const RuleInput &input, Issues &issues)
+/// Reports more Spark masters than analyzers. Spark's workers start only after that many masters
+/// have registered (facts: spark, masters).
+void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
 {
     const qsizetype analyzers = input.plan.nodesWith(Role::Analyzer).size();
     if (analyzers > 0 && input.plan.spark.masterCount > analyzers)
@@ -26,48 +27,49 @@ void mastersTooMany(const RuleInput &input, Issues &issues)
                        .arg(input.plan.spark.masterCount)
                        .arg(analyzers),
                    Text::tr("Spark waits for all its masters, so it would never start."),
-                   useMasters(analyzers));
+                   masterCountFix(analyzers));
 }
 
-void mastersTooFew(const RuleInput &input, Issues &issues)
+void checkTooFewSparkMasters(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount < 1)
-        issues.add(
-            u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
-            useMasters(std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
+        issues.add(u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
+                   masterCountFix(
+                       std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
 }
 
-void masterSingle(const RuleInput &input, Issues &issues)
+void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.masterCount == 1 && input.plan.nodesWith(Role::Analyzer).size() > 1)
         issues.add(u"spark/masterCount"_s, Text::tr("No standby Spark master"),
-                   Text::tr("There are enough analyzers for two masters."), useMasters(2));
+                   Text::tr("There are enough analyzers for two masters."), masterCountFix(2));
 }
 
-void linkNotAbsolute(const RuleInput &input, Issues &issues)
+void checkSparkLinkIsAbsolute(const RuleInput &input, Issues &issues)
 {
     const QString link = input.plan.spark.symbolicLink.trimmed();
     if (!link.isEmpty() && !isAbsolutePath(link))
         issues.add(u"spark/symbolicLink"_s, Text::tr("\"%1\" is not a full path").arg(link),
                    Text::tr("The link must have the same path on every analyzer."),
-                   absolutePath(link, [](ClusterPlan &plan, const QString &path) {
+                   absolutePathFix(link, [](ClusterPlan &plan, const QString &path) {
                        plan.spark.symbolicLink = path;
                    }));
 }
 
-/// Only nodes with the analytics engine read it (facts: spark, settings).
-void linkMissing(const RuleInput &input, Issues &issues)
+/// Reports analyzers that have different installation folders but no symbolic link. Other nodes do
+/// not read the link setting (facts: spark, settings).
+void checkMissingSparkLink(const RuleInput &input, Issues &issues)
 {
     if (haveDifferentHomes(input.plan.nodesWith(Role::Analyzer)) &&
         input.plan.spark.symbolicLink.isEmpty())
         issues.add(u"spark/symbolicLink"_s,
                    Text::tr("The installation folders of the analyzers differ"),
                    Text::tr("Spark needs one path for all of them: a symbolic link."),
-                   {Text::tr("Use %1").arg(kUsualLink),
-                    [](ClusterPlan &plan) { plan.spark.symbolicLink = kUsualLink; }});
+                   {Text::tr("Use %1").arg(kDefaultSparkLink),
+                    [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
 }
 
-void linkIsHome(const RuleInput &input, Issues &issues)
+void checkSparkLinkDiffersFromHome(const RuleInput &input, Issues &issues)
 {
     const QString link = QDir::cleanPath(input.plan.spark.symbolicLink);
     if (input.plan.spark.symbolicLink.isEmpty() ||
@@ -77,11 +79,11 @@ void linkIsHome(const RuleInput &input, Issues &issues)
         return;
     issues.add(u"spark/symbolicLink"_s, Text::tr("%1 is an installation folder").arg(link),
                Text::tr("The link cannot have the path of its target."),
-               {Text::tr("Use %1").arg(kUsualLink),
-                [](ClusterPlan &plan) { plan.spark.symbolicLink = kUsualLink; }});
+               {Text::tr("Use %1").arg(kDefaultSparkLink),
+                [](ClusterPlan &plan) { plan.spark.symbolicLink = kDefaultSparkLink; }});
 }
 
-void linkShared(const RuleInput &input, Issues &issues)
+void checkSparkLinkOnSharedHost(const RuleInput &input, Issues &issues)
 {
     if (input.plan.spark.symbolicLink.isEmpty())
         return;
@@ -93,19 +95,22 @@ void linkShared(const RuleInput &input, Issues &issues)
                            Text::tr("%1 and %2 use the same link on %3")
                                .arg(analyzers[i].id, analyzers[j].id, analyzers[j].ip),
                            Text::tr("It can point to only one installation folder."),
-                           byHand(Text::tr("Move the analyzers to different hosts")));
+                           manualFix(Text::tr("Move the analyzers to different hosts")));
                 return;
             }
 }
 
 constexpr Rule kSparkRules[] = {
-    {"spark.master-count.too-many", Severity::Error, mastersTooMany, "spark, masters"},
-    {"spark.master-count.too-few", Severity::Error, mastersTooFew, "spark, masters"},
-    {"spark.master-count.single", Severity::Hint, masterSingle, "spark, masters"},
-    {"spark.symbolic-link.not-absolute", Severity::Error, linkNotAbsolute, "spark, symbolic link"},
-    {"spark.symbolic-link.missing", Severity::Error, linkMissing, "spark, symbolic link"},
-    {"spark.symbolic-link.is-home", Severity::Error, linkIsHome, "spark, symbolic link"},
-    {"spark.symbolic-link.shared", Severity::Warning, linkShared, "spark, symbolic link"},
+    {"spark.master-count.too-many", Severity::Error, checkTooManySparkMasters, "spark, masters"},
+    {"spark.master-count.too-few", Severity::Error, checkTooFewSparkMasters, "spark, masters"},
+    {"spark.master-count.single", Severity::Hint, checkSingleSparkMaster, "spark, masters"},
+    {"spark.symbolic-link.not-absolute", Severity::Error, checkSparkLinkIsAbsolute,
+     "spark, symbolic link"},
+    {"spark.symbolic-link.missing", Severity::Error, checkMissingSparkLink, "spark, symbolic link"},
+    {"spark.symbolic-link.is-home", Severity::Error, checkSparkLinkDiffersFromHome,
+     "spark, symbolic link"},
+    {"spark.symbolic-link.shared", Severity::Warning, checkSparkLinkOnSharedHost,
+     "spark, symbolic link"},
 };
 
 } // namespace

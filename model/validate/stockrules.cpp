@@ -8,31 +8,32 @@ namespace das {
 
 namespace {
 
-constexpr qint64 kSoonDays = 90;
+constexpr qint64 kExpiryWarningDays = 90;
 
-/// One issue for all homes that are alike in this.
-template <typename IsSo>
-void addForHomes(const RuleInput &input, Issues &issues, IsSo isSo, const QString &message,
-                 const QString &detail, const QString &fix)
+/// Adds one issue that lists all nodes whose installation folder satisfies `isAffected`. The node
+/// names replace %1 in `message`.
+template <typename Predicate>
+void addIssueForHomes(const RuleInput &input, Issues &issues, Predicate isAffected,
+                      const QString &message, const QString &detail, const QString &fix)
 {
     QStringList nodes;
-    QString where;
+    QString planKey;
     for (qsizetype i = 0; input.profile != nullptr && i < input.plan.nodes.size(); ++i) {
         const auto home = input.packs.homes.constFind(input.plan.nodes[i].filesPath());
         if (home == input.packs.homes.constEnd() || home->productId != input.profile->id ||
-            !isSo(*home))
+            !isAffected(*home))
             continue;
         if (nodes.isEmpty())
-            where = nodeKey(i, "home"_L1);
+            planKey = nodeKey(i, "home"_L1);
         nodes.append(nodeLabel(input.plan, i));
     }
     if (!nodes.isEmpty())
-        issues.add(where, message.arg(someOf(nodes)), detail, byHand(fix));
+        issues.add(planKey, message.arg(summarizeNames(nodes)), detail, manualFix(fix));
 }
 
-void administrator(const RuleInput &input, Issues &issues)
+void checkDefaultAdminPassword(const RuleInput &input, Issues &issues)
 {
-    addForHomes(
+    addIssueForHomes(
         input, issues, [](const PackSurvey &home) { return home.hasStockAdministrator; },
         Text::tr("The administrator still has the default password, admin: %1"),
         Text::tr("Anyone could sign in to the management console."),
@@ -40,64 +41,64 @@ void administrator(const RuleInput &input, Issues &issues)
                  "later, also in the console"));
 }
 
-QString ownKey()
+QString createOwnKeyInstruction()
 {
     return Text::tr("Create your own key, as described in RUNBOOK.md");
 }
 
-void keystore(const RuleInput &input, Issues &issues)
+void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 {
-    addForHomes(
+    addIssueForHomes(
         input, issues,
         [](const PackSurvey &home) { return home.certificate && home.certificate->isStock; },
         Text::tr("The server still has the default private key: %1"),
         Text::tr("Anyone with a product pack could decrypt its traffic or impersonate it."),
-        ownKey());
+        createOwnKeyInstruction());
 }
 
-void keystorePassword(const RuleInput &input, Issues &issues)
+void checkDefaultKeystorePassword(const RuleInput &input, Issues &issues)
 {
-    addForHomes(
+    addIssueForHomes(
         input, issues,
         [](const PackSurvey &home) {
-            const bool isTold = home.certificate && home.certificate->isStock;
-            return home.hasStockKeyPassword && !isTold;
+            const bool isReportedAsDefaultKey = home.certificate && home.certificate->isStock;
+            return home.hasStockKeyPassword && !isReportedAsDefaultKey;
         },
         Text::tr("The keystore still has the default password, wso2carbon: %1"),
-        Text::tr("Only the file permissions protect the key."), ownKey());
+        Text::tr("Only the file permissions protect the key."), createOwnKeyInstruction());
 }
 
-void certificate(const RuleInput &input, Issues &issues)
+void checkCertificateExpiry(const RuleInput &input, Issues &issues)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     // A new key would lock Secure Vault (facts: vault, new key).
     const QString renewal = Text::tr(
         "Renew the certificate with the same key, as described in section 8 of RUNBOOK.md");
-    const auto isOver = [&now](const PackSurvey &home) {
+    const auto isExpired = [&now](const PackSurvey &home) {
         return home.certificate && home.certificate->end <= now;
     };
-    addForHomes(
-        input, issues, isOver, Text::tr("The certificate of the server has expired: %1"),
+    addIssueForHomes(
+        input, issues, isExpired, Text::tr("The certificate of the server has expired: %1"),
         Text::tr("Browsers show a warning. Clients that trust only its issuer cannot send events."),
         renewal);
-    addForHomes(
+    addIssueForHomes(
         input, issues,
         [&](const PackSurvey &home) {
-            return home.certificate && !isOver(home) &&
-                   home.certificate->end <= now.addDays(kSoonDays);
+            return home.certificate && !isExpired(home) &&
+                   home.certificate->end <= now.addDays(kExpiryWarningDays);
         },
         Text::tr("The certificate of the server expires within %1 days: %2")
-            .arg(QString::number(kSoonDays), u"%1"_s),
+            .arg(QString::number(kExpiryWarningDays), u"%1"_s),
         Text::tr("Then browsers show a warning, and clients that trust only its issuer cannot send "
                  "events."),
         renewal);
 }
 
 constexpr Rule kStockRules[] = {
-    {"pack.administrator", Severity::Hint, administrator, "registry, administrator"},
-    {"pack.key", Severity::Hint, keystore, "vault, keystore"},
-    {"pack.key-password", Severity::Hint, keystorePassword, "vault, keystore"},
-    {"pack.certificate", Severity::Warning, certificate, "vault, keystore"},
+    {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator"},
+    {"pack.key", Severity::Hint, checkDefaultPrivateKey, "vault, keystore"},
+    {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore"},
+    {"pack.certificate", Severity::Warning, checkCertificateExpiry, "vault, keystore"},
 };
 
 } // namespace

@@ -17,29 +17,30 @@ bool usesHBase(const RuleInput &input)
     return input.plan.eventStore.kind == EventStoreKind::HBase;
 }
 
-/// HDFS holds index data in DAS 3.0.0 only (facts: event store, hdfs).
+/// Returns true if the plan stores index data in HDFS, which only DAS 3.0.0 does
+/// (facts: event store, hdfs).
 bool usesHdfs(const RuleInput &input)
 {
     return usesHBase(input) && input.profile != nullptr &&
            input.profile->traits.analyticsFileSystem;
 }
 
-void quorumEmpty(const RuleInput &input, Issues &issues)
+void checkEmptyZooKeeperQuorum(const RuleInput &input, Issues &issues)
 {
     if (usesHBase(input) && input.plan.eventStore.zookeeperQuorum.isEmpty())
         issues.add(u"eventStore/zookeeperQuorum"_s, Text::tr("The ZooKeeper quorum is empty"),
                    Text::tr("The nodes find HBase through ZooKeeper."),
-                   byHand(Text::tr("Enter the ZooKeeper hosts")));
+                   manualFix(Text::tr("Enter the ZooKeeper hosts")));
 }
 
-void quorumInvalid(const RuleInput &input, Issues &issues)
+void checkInvalidQuorumHosts(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
         return;
     for (const QString &entry : input.plan.eventStore.zookeeperQuorum) {
         if (isHostName(entry.trimmed()))
             continue;
-        Fix fix = byHand(Text::tr("Enter host names only"));
+        Fix fix = manualFix(Text::tr("Enter host names only"));
         if (isEndpoint(entry))
             fix = {Text::tr("Use %1").arg(hostOf(entry)), [entry](ClusterPlan &plan) {
                        plan.eventStore.zookeeperQuorum.replaceInStrings(entry, hostOf(entry));
@@ -50,7 +51,7 @@ void quorumInvalid(const RuleInput &input, Issues &issues)
     }
 }
 
-void quorumDuplicate(const RuleInput &input, Issues &issues)
+void checkDuplicateQuorumHosts(const RuleInput &input, Issues &issues)
 {
     QStringList quorum = input.plan.eventStore.zookeeperQuorum;
     if (usesHBase(input) && quorum.removeDuplicates() > 0)
@@ -60,17 +61,17 @@ void quorumDuplicate(const RuleInput &input, Issues &issues)
                         }});
 }
 
-void quorumEven(const RuleInput &input, Issues &issues)
+void checkEvenQuorumSize(const RuleInput &input, Issues &issues)
 {
     const qsizetype count = input.plan.eventStore.zookeeperQuorum.size();
     if (usesHBase(input) && count > 0 && count % 2 == 0)
         issues.add(u"eventStore/zookeeperQuorum"_s,
                    Text::tr("The quorum has an even number of hosts: %1").arg(count),
                    Text::tr("It survives no more failures than a quorum of %1.").arg(count - 1),
-                   byHand(Text::tr("Check whether a host is missing")));
+                   manualFix(Text::tr("Check whether a host is missing")));
 }
 
-void zookeeperPort(const RuleInput &input, Issues &issues)
+void checkZooKeeperPortRange(const RuleInput &input, Issues &issues)
 {
     if (usesHBase(input) && !isPort(input.plan.eventStore.zookeeperPort))
         issues.add(u"eventStore/zookeeperPort"_s,
@@ -80,12 +81,12 @@ void zookeeperPort(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2181; }});
 }
 
-void masterFormat(const RuleInput &input, Issues &issues)
+void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
 {
     const QString master = input.plan.eventStore.hbaseMaster.trimmed();
     if (!usesHBase(input) || master.isEmpty() || isEndpoint(master))
         return;
-    Fix fix = byHand(Text::tr("Enter host:port"));
+    Fix fix = manualFix(Text::tr("Enter host:port"));
     if (isHostName(master))
         fix = {Text::tr("Use %1:60000").arg(master),
                [master](ClusterPlan &plan) { plan.eventStore.hbaseMaster = master + u":60000"_s; }};
@@ -93,10 +94,11 @@ void masterFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form host:port").arg(master), {}, fix);
 }
 
-/// Homes whose stores somebody has placed keep their index data where it is.
-bool areStoresPlaced(const RuleInput &input)
+/// Returns true if every node starts from an already customized analytics-config.xml. Such nodes
+/// keep their index data where it is, so the plan needs no HDFS address.
+bool areRecordStoresCustomized(const RuleInput &input)
 {
-    const auto isPlaced = [&input](const NodePlan &node) {
+    const auto hasCustomizedStores = [&input](const NodePlan &node) {
         return std::ranges::any_of(
             input.packs.homes
                 .value(node.templateNodeId.isEmpty() ||
@@ -106,14 +108,16 @@ bool areStoresPlaced(const RuleInput &input)
                 .edited,
             [](const QString &path) { return path.endsWith("/analytics-config.xml"_L1); });
     };
-    return !input.plan.nodes.isEmpty() && std::ranges::all_of(input.plan.nodes, isPlaced);
+    return !input.plan.nodes.isEmpty() &&
+           std::ranges::all_of(input.plan.nodes, hasCustomizedStores);
 }
 
-void hdfsMissing(const RuleInput &input, Issues &issues)
+void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
 {
-    if (!usesHdfs(input) || !input.plan.eventStore.hdfs.isEmpty() || areStoresPlaced(input))
+    if (!usesHdfs(input) || !input.plan.eventStore.hdfs.isEmpty() ||
+        areRecordStoresCustomized(input))
         return;
-    Fix fix = byHand(Text::tr("Enter hdfs://host:port of the NameNode"));
+    Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
     const QString host = hostOf(input.plan.eventStore.hbaseMaster.trimmed());
     if (isHostName(host)) {
         const QString url = u"hdfs://"_s + host + u":9000"_s;
@@ -124,7 +128,7 @@ void hdfsMissing(const RuleInput &input, Issues &issues)
                Text::tr("%1 stores its index files there.").arg(input.profile->title), fix);
 }
 
-void hdfsFormat(const RuleInput &input, Issues &issues)
+void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
 {
     const QString hdfs = input.plan.eventStore.hdfs.trimmed();
     static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
@@ -133,7 +137,7 @@ void hdfsFormat(const RuleInput &input, Issues &issues)
         (match.hasMatch() && isHostName(match.captured(1)) &&
          (match.captured(2).isEmpty() || isPort(match.captured(2).toInt()))))
         return;
-    Fix fix = byHand(Text::tr("Enter hdfs://host:port"));
+    Fix fix = manualFix(Text::tr("Enter hdfs://host:port"));
     if (isEndpoint(hdfs))
         fix = {Text::tr("Use hdfs://%1").arg(hdfs),
                [hdfs](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://"_s + hdfs; }};
@@ -141,7 +145,7 @@ void hdfsFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form hdfs://host:port").arg(hdfs), {}, fix);
 }
 
-void hdfsUnused(const RuleInput &input, Issues &issues)
+void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
 {
     const EventStorePlan &store = input.plan.eventStore;
     if (input.profile == nullptr || usesHdfs(input) ||
@@ -159,49 +163,51 @@ void hdfsUnused(const RuleInput &input, Issues &issues)
          }});
 }
 
-void dataDirNotAbsolute(const RuleInput &input, Issues &issues)
+void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
 {
     const QString folder = input.plan.eventStore.dfsDataDir.trimmed();
     if (!usesHdfs(input) || folder.isEmpty() || isAbsolutePath(folder))
         return;
     issues.add(u"eventStore/dfsDataDir"_s, Text::tr("\"%1\" is not a full path").arg(folder), {},
-               absolutePath(folder, [](ClusterPlan &plan, const QString &path) {
+               absolutePathFix(folder, [](ClusterPlan &plan, const QString &path) {
                    plan.eventStore.dfsDataDir = path;
                }));
 }
 
-/// Every Hadoop host must resolve on every node (facts: clustering, host names). Full names are
-/// usually in DNS; the connection test tells where they are not.
-void hostUnlisted(const RuleInput &input, Issues &issues)
+/// Reports unqualified Hadoop host names that are missing from the hosts table. Every node must
+/// resolve every Hadoop host (facts: clustering, host names). Fully qualified names are usually in
+/// DNS, so they are left to the connection test.
+void checkUnlistedHadoopHosts(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
         return;
     const EventStorePlan &store = input.plan.eventStore;
-    QSet<QString> known;
+    QSet<QString> knownHosts;
     for (const HostEntry &host : input.plan.hosts)
-        known.insert(host.name);
-    const auto check = [&](const QString &where, const QString &name, const QString &toDo) {
-        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) || known.contains(name))
+        knownHosts.insert(host.name);
+    const auto check = [&](const QString &planKey, const QString &name,
+                           const QString &instruction) {
+        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) || knownHosts.contains(name))
             return;
-        known.insert(name); // told once
+        knownHosts.insert(name); // Report each host name only once.
         issues.add(
-            where, Text::tr("%1 is not in the hosts table").arg(name),
+            planKey, Text::tr("%1 is not in the hosts table").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
-            byHand(toDo));
+            manualFix(instruction));
     };
-    const QString add = Text::tr("Add it to the hosts table, or to DNS");
-    check(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()), add);
+    const QString addHostInstruction = Text::tr("Add it to the hosts table, or to DNS");
+    check(u"eventStore/hbaseMaster"_s, hostOf(store.hbaseMaster.trimmed()), addHostInstruction);
     for (const QString &name : store.zookeeperQuorum)
-        check(u"eventStore/zookeeperQuorum"_s, name.trimmed(), add);
+        check(u"eventStore/zookeeperQuorum"_s, name.trimmed(), addHostInstruction);
     const QUrl hdfs(store.hdfs.trimmed());
     if (usesHdfs(input))
         check(u"eventStore/hdfs"_s, hdfs.host(),
-              hdfs.port() > 0 ? add
+              hdfs.port() > 0 ? addHostInstruction
                               : Text::tr("Add it to the hosts table. For an HA nameservice, enter "
                                          "the active NameNode as hdfs://host:port"));
 }
 
-void hostNameInvalid(const RuleInput &input, Issues &issues)
+void checkHostsTableNames(const RuleInput &input, Issues &issues)
 {
     for (qsizetype i = 0; i < input.plan.hosts.size(); ++i) {
         const QString name = input.plan.hosts[i].name;
@@ -218,7 +224,7 @@ void hostNameInvalid(const RuleInput &input, Issues &issues)
     }
 }
 
-void hostDuplicate(const RuleInput &input, Issues &issues)
+void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
 {
     for (qsizetype j = 1; j < input.plan.hosts.size(); ++j) {
         const QString name = input.plan.hosts[j].name;
@@ -235,11 +241,12 @@ void hostDuplicate(const RuleInput &input, Issues &issues)
     }
 }
 
-void hostAddressInvalid(const RuleInput &input, Issues &issues)
+void checkHostsTableAddresses(const RuleInput &input, Issues &issues)
 {
     for (const HostEntry &host : input.plan.hosts) {
         const QString address = host.address.trimmed();
-        const bool isEmptyLine = address.isEmpty() && host.name.isEmpty(); // told of by its name
+        // checkHostsTableNames() reports an entry in which both name and address are empty.
+        const bool isEmptyLine = address.isEmpty() && host.name.isEmpty();
         if (isIpv4(address) || isLoopback(address) || isEmptyLine)
             continue;
         issues.add(u"hosts/"_s + host.name,
@@ -247,36 +254,36 @@ void hostAddressInvalid(const RuleInput &input, Issues &issues)
                                      : Text::tr("\"%1\" is not a valid IPv4 address").arg(address),
                    address.isEmpty() ? QString()
                                      : Text::tr("It is the address of %1.").arg(host.name),
-                   byHand(Text::tr("Enter the host's address")));
+                   manualFix(Text::tr("Enter the host's address")));
     }
 }
 
-void hostAddressLoopback(const RuleInput &input, Issues &issues)
+void checkHostsTableLoopback(const RuleInput &input, Issues &issues)
 {
     for (const HostEntry &host : input.plan.hosts)
         if (isLoopback(host.address.trimmed()))
             issues.add(u"hosts/"_s + host.name,
                        Text::tr("%1 has the loopback address %2").arg(host.name, host.address),
                        Text::tr("On each node, this address is the node itself."),
-                       byHand(Text::tr("Enter the address, as seen from the nodes")));
+                       manualFix(Text::tr("Enter the address, as seen from the nodes")));
 }
 
 constexpr Rule kStoreRules[] = {
-    {"hbase.quorum.empty", Severity::Error, quorumEmpty, "event store, hbase"},
-    {"hbase.quorum.invalid", Severity::Error, quorumInvalid, "event store, hbase"},
-    {"hbase.quorum.duplicate", Severity::Warning, quorumDuplicate, "event store, hbase"},
-    {"hbase.quorum.even", Severity::Hint, quorumEven, "event store, hbase"},
-    {"hbase.zookeeper-port.range", Severity::Error, zookeeperPort, "event store, hbase"},
-    {"hbase.master.format", Severity::Error, masterFormat, "event store, hbase"},
-    {"hdfs.missing", Severity::Error, hdfsMissing, "event store, hdfs"},
-    {"hdfs.format", Severity::Error, hdfsFormat, "event store, hdfs"},
-    {"hdfs.unused", Severity::Hint, hdfsUnused, "event store, hdfs"},
-    {"hdfs.data-dir.not-absolute", Severity::Error, dataDirNotAbsolute, "event store, hdfs"},
-    {"hosts.unlisted", Severity::Warning, hostUnlisted, "clustering, host names"},
-    {"hosts.name.invalid", Severity::Error, hostNameInvalid, "clustering, host names"},
-    {"hosts.name.duplicate", Severity::Error, hostDuplicate, "clustering, host names"},
-    {"hosts.address.invalid", Severity::Error, hostAddressInvalid, "clustering, host names"},
-    {"hosts.address.loopback", Severity::Error, hostAddressLoopback, "clustering, host names"},
+    {"hbase.quorum.empty", Severity::Error, checkEmptyZooKeeperQuorum, "event store, hbase"},
+    {"hbase.quorum.invalid", Severity::Error, checkInvalidQuorumHosts, "event store, hbase"},
+    {"hbase.quorum.duplicate", Severity::Warning, checkDuplicateQuorumHosts, "event store, hbase"},
+    {"hbase.quorum.even", Severity::Hint, checkEvenQuorumSize, "event store, hbase"},
+    {"hbase.zookeeper-port.range", Severity::Error, checkZooKeeperPortRange, "event store, hbase"},
+    {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase"},
+    {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs"},
+    {"hdfs.format", Severity::Error, checkHdfsUrlFormat, "event store, hdfs"},
+    {"hdfs.unused", Severity::Hint, checkUnusedHdfsSettings, "event store, hdfs"},
+    {"hdfs.data-dir.not-absolute", Severity::Error, checkDfsDataDirIsAbsolute, "event store, hdfs"},
+    {"hosts.unlisted", Severity::Warning, checkUnlistedHadoopHosts, "clustering, host names"},
+    {"hosts.name.invalid", Severity::Error, checkHostsTableNames, "clustering, host names"},
+    {"hosts.name.duplicate", Severity::Error, checkHostsTableDuplicates, "clustering, host names"},
+    {"hosts.address.invalid", Severity::Error, checkHostsTableAddresses, "clustering, host names"},
+    {"hosts.address.loopback", Severity::Error, checkHostsTableLoopback, "clustering, host names"},
 };
 
 } // namespace

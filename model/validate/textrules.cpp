@@ -11,86 +11,91 @@ namespace das {
 
 namespace {
 
-/// What does not show, or has no place in XML (the last two code units are no characters).
-bool isControl(QChar c)
+/// Returns true for characters that are invisible or alter the display of text, and for the
+/// noncharacters U+FFFE and U+FFFF, which XML forbids.
+bool isControlCharacter(QChar c)
 {
     return changesDisplay(c) || c.unicode() >= 0xfffe;
 }
 
-/// Calls `visit(where, text)` for every text of the plan.
+/// Calls `visit(planKey, text)` for every free-text value of the plan, including each item of a
+/// list.
 void visitTexts(const RuleInput &input, const auto &visit)
 {
-    for (const PlanValue &each : input.values) {
-        if (!each.isText())
+    for (const PlanValue &planValue : input.values) {
+        if (!planValue.isText())
             continue;
-        if (each.value.typeId() == QMetaType::QString)
-            visit(each.key, each.value.toString());
+        if (planValue.value.typeId() == QMetaType::QString)
+            visit(planValue.key, planValue.value.toString());
         else
-            for (const QString &text : each.value.toStringList())
-                visit(each.key, text);
+            for (const QString &text : planValue.value.toStringList())
+                visit(planValue.key, text);
     }
 }
 
-/// A fix of the text or the texts at `where`.
-Fix textFix(const QString &label, const QString &where, void (*change)(QString &text))
+/// Returns a fix that applies `change` to the text at `planKey`, or to each item if it is a list.
+Fix textFix(const QString &label, const QString &planKey, void (*change)(QString &text))
 {
-    return {label, [where, change](ClusterPlan &plan) {
-                const std::optional<PlanValue> found = valueAt(plan, where);
+    return {label, [planKey, change](ClusterPlan &plan) {
+                const std::optional<PlanValue> found = valueAt(plan, planKey);
                 if (!found)
                     return;
                 QStringList texts = found->value.toStringList();
                 std::ranges::for_each(texts, change);
-                setValueAt(plan, where,
+                setValueAt(plan, planKey,
                            found->value.typeId() == QMetaType::QString ? QVariant(texts.value(0))
                                                                        : texts);
             }};
 }
 
-/// Carbon replaces ${name} by a system property when it reads the file (facts: files, values).
-void placeholder(const RuleInput &input, Issues &issues)
+/// Reports values with placeholders. The server replaces ${name} with a system property when it
+/// reads a configuration file (facts: files, values).
+void checkPlaceholdersInValues(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &where, const QString &text) {
+    visitTexts(input, [&](const QString &planKey, const QString &text) {
         if (text.contains("${"_L1))
-            issues.add(where, Text::tr("\"%1\" contains ${").arg(text),
+            issues.add(planKey, Text::tr("\"%1\" contains ${").arg(text),
                        Text::tr("The server replaces ${name} with a system property."),
-                       byHand(Text::tr("Enter the value itself")));
-        if (text.contains("@das-setup:"_L1)) // export/ansiblebundle
-            issues.add(where, Text::tr("\"%1\" contains @das-setup:").arg(text),
+                       manualFix(Text::tr("Enter the value itself")));
+        // Exported playbooks use this prefix for their password placeholders.
+        if (text.contains("@das-setup:"_L1))
+            issues.add(planKey, Text::tr("\"%1\" contains @das-setup:").arg(text),
                        Text::tr("Ansible replaces it with a password."),
-                       byHand(Text::tr("Enter another value")));
+                       manualFix(Text::tr("Enter another value")));
     });
 }
 
-void controlCharacter(const RuleInput &input, Issues &issues)
+void checkControlCharacters(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &where, const QString &text) {
-        if (std::ranges::any_of(text, isControl) || !text.isValidUtf16())
+    visitTexts(input, [&](const QString &planKey, const QString &text) {
+        if (std::ranges::any_of(text, isControlCharacter) || !text.isValidUtf16())
             issues.add(
-                where,
+                planKey,
                 Text::tr("A value contains a line break, control character or direction mark"),
                 Text::tr("It could break a file, or change how the value is displayed."),
-                textFix(Text::tr("Remove it"), where, [](QString &changed) {
-                    changed.removeIf(isControl);
+                textFix(Text::tr("Remove it"), planKey, [](QString &changed) {
+                    changed.removeIf(isControlCharacter);
                     if (!changed.isValidUtf16())
                         changed.removeIf([](QChar c) { return c.isSurrogate(); });
                 }));
     });
 }
 
-/// Values are not trimmed by the products (facts: files, values).
-void outerBlanks(const RuleInput &input, Issues &issues)
+/// Reports leading or trailing whitespace, which the products do not trim (facts: files, values).
+void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &where, const QString &text) {
-        if (text.trimmed() != text && std::ranges::none_of(text, isControl))
-            issues.add(where, Text::tr("\"%1\" starts or ends with a space").arg(text),
+    visitTexts(input, [&](const QString &planKey, const QString &text) {
+        if (text.trimmed() != text && std::ranges::none_of(text, isControlCharacter))
+            issues.add(planKey, Text::tr("\"%1\" starts or ends with a space").arg(text),
                        Text::tr("The servers treat spaces as part of the value."),
-                       textFix(Text::tr("Remove them"), where,
+                       textFix(Text::tr("Remove them"), planKey,
                                [](QString &changed) { changed = changed.trimmed(); }));
     });
 }
 
-/// The IPv6 address in a text that is one or names hosts, as URLs do; empty if none is there.
-QString ipv6In(const QString &text)
+/// Returns the first IPv6 address in `text`, which may be an address, a list of hosts or a URL.
+/// Returns an empty string if there is none.
+QString findIpv6Address(const QString &text)
 {
     static const QRegularExpression pattern(
         u"(?:(?:\\A|,)\\s*(?=[\\w:.%]+\\s*(?:,|\\z))|\\[|@|//|host=)"
@@ -99,27 +104,28 @@ QString ipv6In(const QString &text)
     return text.contains(u':') ? pattern.match(text).captured(1) : QString();
 }
 
-/// (facts: launcher, ipv4).
-template <bool ofNodes>
-void ipv6Address(const RuleInput &input, Issues &issues)
+/// Reports IPv6 addresses, because the servers support only IPv4 (facts: launcher, ipv4).
+/// `forNodeSettings` selects between the settings of the nodes and all other settings.
+template <bool forNodeSettings>
+void checkIpv6Addresses(const RuleInput &input, Issues &issues)
 {
-    visitTexts(input, [&](const QString &where, const QString &text) {
-        const QString address = ipv6In(text);
-        if (!address.isEmpty() && where.startsWith("nodes/"_L1) == ofNodes)
+    visitTexts(input, [&](const QString &planKey, const QString &text) {
+        const QString address = findIpv6Address(text);
+        if (!address.isEmpty() && planKey.startsWith("nodes/"_L1) == forNodeSettings)
             issues.add(
-                where,
+                planKey,
                 Text::tr("%1 is an IPv6 address, but the servers support only IPv4").arg(address),
                 Text::tr("Their start script sets -Djava.net.preferIPv4Stack=true."),
-                byHand(Text::tr("Enter the IPv4 address")));
+                manualFix(Text::tr("Enter the IPv4 address")));
     });
 }
 
 constexpr Rule kTextRules[] = {
-    {"text.placeholder", Severity::Error, placeholder, "files, values"},
-    {"text.control-character", Severity::Error, controlCharacter, "files, values"},
-    {"text.blanks", Severity::Error, outerBlanks, "files, values"},
-    {"address.ipv6", Severity::Error, ipv6Address<false>, "launcher, ipv4"},
-    {"node.ip.ipv6", Severity::Error, ipv6Address<true>, "launcher, ipv4"},
+    {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values"},
+    {"text.control-character", Severity::Error, checkControlCharacters, "files, values"},
+    {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values"},
+    {"address.ipv6", Severity::Error, checkIpv6Addresses<false>, "launcher, ipv4"},
+    {"node.ip.ipv6", Severity::Error, checkIpv6Addresses<true>, "launcher, ipv4"},
 };
 
 } // namespace

@@ -15,7 +15,7 @@ namespace das {
 
 namespace {
 
-/// The topics, each with its table of rules.
+/// Returns the rule tables of all topics, in the order in which they run.
 std::array<std::span<const Rule>, 12> ruleTables()
 {
     return {clusterRules(), nodeRules(),     portRules(),  connectionRules(),
@@ -23,8 +23,9 @@ std::array<std::span<const Rule>, 12> ruleTables()
             sparkRules(),   packRules(),     stockRules(), textRules()};
 }
 
-/// The place of each key of the plan file in its order; nodes count as the first.
-QHash<QString, qsizetype> keyOrder()
+/// Returns the position in the plan file of each plan key and each of its prefixes. All node keys
+/// use index 0.
+QHash<QString, qsizetype> planKeyPositions()
 {
     QHash<QString, qsizetype> order;
     ClusterPlan plan;
@@ -39,46 +40,46 @@ QHash<QString, qsizetype> keyOrder()
     return order;
 }
 
-/// Sorts `where` like the plan file: keys in their order, nodes by number.
-std::vector<qsizetype> placeOf(const QString &where)
+/// Returns a sort key that orders plan keys as in the plan file, with nodes ordered by index.
+std::vector<qsizetype> planKeySortOrder(const QString &planKey)
 {
-    static const QHash<QString, qsizetype> order = keyOrder();
-    std::vector<qsizetype> place;
+    static const QHash<QString, qsizetype> order = planKeyPositions();
+    std::vector<qsizetype> sortKey;
     QString key;
-    for (const QString &part : where.split(u'/')) {
+    for (const QString &part : planKey.split(u'/')) {
         bool isNumber = false;
         const int number = part.toInt(&isNumber);
         key += (key.isEmpty() ? QString() : u"/"_s) + (isNumber ? u"0"_s : part);
-        place.push_back(isNumber ? number : order.value(key, order.size()));
+        sortKey.push_back(isNumber ? number : order.value(key, order.size()));
     }
-    return place;
+    return sortKey;
 }
 
-bool comesFirst(const Issue &left, const Issue &right)
+bool isIssueOrderedBefore(const Issue &left, const Issue &right)
 {
     if (left.severity != right.severity)
         return left.severity > right.severity;
-    return placeOf(left.where) < placeOf(right.where);
+    return planKeySortOrder(left.where) < planKeySortOrder(right.where);
 }
 
 } // namespace
 
-void Issues::add(const QString &where, const QString &message, const QString &detail, Fix fix)
+void Issues::add(const QString &planKey, const QString &message, const QString &detail, Fix fix)
 {
     Q_ASSERT(!fix.label.isEmpty());
-    m_list.append({m_ruleId, m_severity, where, message, detail, std::move(fix)});
+    m_issues.append({m_ruleId, m_severity, planKey, message, detail, std::move(fix)});
 }
 
-void Issues::keepOnlyIpv6()
+void Issues::removeIssuesHiddenByIpv6()
 {
     const auto isIpv6 = [](const Issue &issue) { return issue.id.endsWith(".ipv6"_L1); };
-    QSet<QString> places;
-    for (const Issue &issue : std::as_const(m_list)) {
+    QSet<QString> ipv6Keys;
+    for (const Issue &issue : std::as_const(m_issues)) {
         if (isIpv6(issue))
-            places.insert(issue.where);
+            ipv6Keys.insert(issue.where);
     }
-    m_list.removeIf(
-        [&](const Issue &issue) { return places.contains(issue.where) && !isIpv6(issue); });
+    m_issues.removeIf(
+        [&](const Issue &issue) { return ipv6Keys.contains(issue.where) && !isIpv6(issue); });
 }
 
 JarSurvey RuleInput::jar(const QString &path) const
@@ -87,16 +88,16 @@ JarSurvey RuleInput::jar(const QString &path) const
     return found == packs.jars.named.constEnd() ? jarNamed(path) : *found;
 }
 
-bool RuleInput::knowsJars() const
+bool RuleInput::hasInspectedPacks() const
 {
-    const auto isOfProduct = [this](const PackSurvey &survey) {
+    const auto containsProduct = [this](const PackSurvey &survey) {
         return survey.isUsable() && survey.productId == plan.product;
     };
-    if (packs.source && isOfProduct(*packs.source))
+    if (packs.source && containsProduct(*packs.source))
         return true;
     return !plan.nodes.isEmpty() && std::ranges::all_of(plan.nodes, [&](const NodePlan &node) {
         const auto home = packs.homes.constFind(node.filesPath());
-        return home != packs.homes.constEnd() && isOfProduct(*home);
+        return home != packs.homes.constEnd() && containsProduct(*home);
     });
 }
 
@@ -112,9 +113,9 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
             rule.check(input, issues);
         }
     }
-    issues.keepOnlyIpv6();
-    std::ranges::stable_sort(issues.m_list, comesFirst);
-    return issues.m_list;
+    issues.removeIssuesHiddenByIpv6();
+    std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
+    return issues.m_issues;
 }
 
 QStringList ruleIds()
@@ -126,7 +127,7 @@ QStringList ruleIds()
     return ids;
 }
 
-const ProductFact *factBehind(const QString &ruleId)
+const ProductFact *factForRule(const QString &ruleId)
 {
     for (const std::span<const Rule> table : ruleTables())
         for (const Rule &rule : table)

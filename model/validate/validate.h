@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Checks a plan against all validation rules. The wizard validates the plan whenever it changes,
+/// and the command line does so in `das-setup check` and before it uses a plan.
 #include "pack/packsurvey.h"
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
@@ -11,16 +14,19 @@
 
 namespace das {
 
-/// Runs every rule over the whole cluster; errors first, then in the order of the plan. Reads no
-/// file and no network. `profile` is nullptr where the plan's product is not supported. `packs`:
-/// what was found in those packs and homes that are within reach.
+/// Runs all rules on the plan. Returns the issues sorted by severity, errors first, and then in the
+/// order of the plan file. The function accesses neither files nor the network.
+///
+/// `profile` is null if the plan's product is not supported. `packs` describes the product pack and
+/// those installation folders that could be inspected.
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackSurveys &packs = {});
 
-/// Whether the rule speaks of what lies in a pack or a home.
+/// Returns true if the rule `ruleId` is about the contents of a product pack or installation
+/// folder.
 bool isPackRule(const QString &ruleId);
 
-/// The ids of all rules, in the order in which they run.
+/// Returns the IDs of all rules, in the order in which they run.
 QStringList ruleIds();
 
 } // namespace das

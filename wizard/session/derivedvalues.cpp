@@ -60,7 +60,8 @@ int mastersOf(const ClusterPlan &plan)
 /// Spark needs one path for all analyzers (facts: spark, symbolic link).
 QString linkOf(const ClusterPlan &plan)
 {
-    return haveDifferentHomes(plan.nodesWith(Role::Analyzer)) ? QString(kUsualLink) : QString();
+    return haveDifferentHomes(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
+                                                              : QString();
 }
 
 /// Calls `use` with where each value of the cluster stands and what it is derived by; each may be
