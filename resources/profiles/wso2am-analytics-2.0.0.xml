@@ -1,4 +1,6 @@
-<!-- WSO2 API Manager Analytics Server 2.0.0: Data Analytics Server with artifacts of its own, and Offset 1 (facts: versions, components). -->
+<!-- The profile of WSO2 API Manager Analytics Server 2.0.0. This product is Data Analytics Server
+     with product-specific artifacts and a default port offset of 1
+     (facts: versions, components). -->
 <profile id="wso2am-analytics-2.0.0" title="WSO2 AM Analytics 2.0.0" version-line="WSO2 API Manager Analytics Server v2.0.0" kernels="4.4.7"
          configuration="repository/conf" launcher="bin/wso2server.sh"
          driver-folder="repository/components/lib" bundle-folder="repository/components/dropins"

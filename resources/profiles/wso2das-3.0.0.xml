@@ -1,4 +1,5 @@
-<!-- WSO2 Data Analytics Server 3.0.0. What all versions share stands in parts/ (facts: versions, components). -->
+<!-- The profile of WSO2 Data Analytics Server 3.0.0. The edits that all versions share are in
+     parts/ (facts: versions, components). -->
 <profile id="wso2das-3.0.0" title="WSO2 DAS 3.0.0" version-line="WSO2 Data Analytics Server v3.0.0" kernels="4.4.2"
          configuration="repository/conf" launcher="bin/wso2server.sh"
          driver-folder="repository/components/lib" bundle-folder="repository/components/dropins"

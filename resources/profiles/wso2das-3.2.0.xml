@@ -1,5 +1,6 @@
-<!-- WSO2 Data Analytics Server 3.2.0: the files of 3.1.0 with the components of EI 6.2.0 (facts: versions, components). What all versions
-     share stands in parts/. -->
+<!-- The profile of WSO2 Data Analytics Server 3.2.0, which combines the configuration files of
+     3.1.0 with the components of EI 6.2.0 (facts: versions, components). The edits that all
+     versions share are in parts/. -->
 <profile id="wso2das-3.2.0" title="WSO2 DAS 3.2.0" version-line="WSO2 Data Analytics Server v3.2.0" kernels="4.4.26"
          configuration="repository/conf" launcher="bin/wso2server.sh"
          driver-folder="repository/components/lib" bundle-folder="repository/components/dropins"

@@ -1,5 +1,6 @@
-<!-- The analytics profile of WSO2 Enterprise Integrator 6.3.0, which lies in wso2/analytics (facts: versions, folders). Files of
-     the same names below conf/ belong to the integrator and stay as they are. -->
+<!-- The profile of the analytics server in WSO2 Enterprise Integrator 6.3.0, which is located in
+     wso2/analytics (facts: versions, folders). The files with the same names under conf/ belong to
+     the integrator and are left unchanged. -->
 <profile id="wso2ei-6.3.0" title="WSO2 EI Analytics 6.3.0" version-line="WSO2 Enterprise Integrator v6.3.0" kernels="4.4.32"
          configuration="wso2/analytics/conf" launcher="wso2/analytics/bin/wso2server.sh"
          driver-folder="lib" bundle-folder="dropins" patterns="minimum-ha custom">

@@ -1,4 +1,5 @@
-<!-- WSO2 Identity Server Analytics 5.5.0: Data Analytics Server with artifacts of its own, and Offset 1 (facts: versions, components). -->
+<!-- The profile of WSO2 Identity Server Analytics 5.5.0. This product is Data Analytics Server with
+     product-specific artifacts and a default port offset of 1 (facts: versions, components). -->
 <profile id="wso2is-analytics-5.5.0" title="WSO2 IS Analytics 5.5.0" version-line="WSO2 Identity Server Analytics v5.5.0" kernels="4.4.26"
          configuration="repository/conf" launcher="bin/wso2server.sh"
          driver-folder="repository/components/lib" bundle-folder="repository/components/dropins"

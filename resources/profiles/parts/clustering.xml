@@ -1,4 +1,6 @@
-<!-- Hazelcast finds the other nodes by their well-known addresses (facts: clustering, members). No offset moves its port. -->
+<!-- Configures Hazelcast in axis2.xml, so that each node finds the others by their well-known
+     addresses (facts: clustering, members). The port offset does not apply to the Hazelcast
+     port. -->
 <part>
     <file path="${product.configuration}/axis2/axis2.xml" kind="xml" when="!cluster.isStandalone">
         <set id="clustering.enable" at="/axisconfig/clustering/@enable" value="true" default="true" why="Turns clustering on"

@@ -1,5 +1,7 @@
-<!-- The first enabled mode wins. HA runs on two receivers and nowhere else; every other node stays in single mode, or a presenter
-     (facts: event processing, modes). A cluster that runs its plans on Storm stays as it is. -->
+<!-- Configures the event processor, which uses the first enabled mode. Only two receivers run in
+     high-availability (HA) mode. Every other node stays in single-node mode or remains a presenter
+     (facts: event processing, modes). A cluster that processes events on Apache Storm is left
+     unchanged. -->
 <part>
     <file path="${product.configuration}/event-processor.xml" kind="xml" when="!node.usesStorm">
         <set id="ha.modeOff" at="/eventProcessorConfiguration/mode[@name='${item.name}']/@enable" value="false"

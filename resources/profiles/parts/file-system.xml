@@ -1,4 +1,5 @@
-<!-- The analytics file system of DAS 3.0.0 (facts: event store, hdfs): index data in HDFS, or in MySQL beside the events. -->
+<!-- Configures the analytics file system of DAS 3.0.0, which stores the index data either in HDFS
+     or in the database of the events (facts: event store, hdfs). -->
 <part>
     <file path="${product.configuration}/datasources/analytics-datasources.xml" kind="xml">
         <uncomment id="hdfs.provider" at="/datasources-configuration/providers/provider[.='org.wso2.carbon.datasource.reader.hadoop.HDFSDataSourceReader']"

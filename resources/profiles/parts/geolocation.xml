@@ -1,4 +1,5 @@
-<!-- Which place an IP address belongs to (facts: clients, places). The stock file serves, unless the plan names a database. -->
+<!-- Configures the database that maps IP addresses to locations (facts: clients, places). The nodes
+     keep the original H2 file unless the plan names a database. -->
 <part>
     <file path="${product.configuration}/datasources/geolocation-datasources.xml" kind="xml" when="geolocation.isPlanned" optional="true">
         <set id="geolocationDb.url" at="/datasources-configuration/datasources/datasource[name='${geolocation.source}']/definition/configuration/url"

@@ -1,7 +1,9 @@
-<!-- What the packs have wrong for SQL Server and PostgreSQL (facts: databases, sql server; databases, postgresql). A version without one of these lines
-     is right already; before EVENT_STORE_WO came, the merge statement for PostgreSQL was no SQL. -->
+<!-- Corrects errors in the original SQL settings for SQL Server and PostgreSQL
+     (facts: databases, sql server; databases, postgresql). A version that lacks one of the edited
+     lines needs no correction. In versions without EVENT_STORE_WO, the merge statement for
+     PostgreSQL is not valid SQL. -->
 <part>
-    <!-- A table can have one clustered index, and its key is that one. -->
+    <!-- SQL Server allows one clustered index per table, and the primary key already uses it. -->
     <file path="${product.configuration}/analytics/rdbms-config.xml" kind="xml" when="spark.comesToSqlServer" optional="true">
         <set id="sqlServer.timeIndex" value="CREATE INDEX {{TABLE_NAME}}_TIMESTAMP ON {{TABLE_NAME}} (timestamp)"
              at="/rdbms-configuration/database[@name='Microsoft SQL Server']/recordTableInitQueries/query[.='CREATE CLUSTERED INDEX {{TABLE_NAME}}_TIMESTAMP ON {{TABLE_NAME}} (timestamp)']"

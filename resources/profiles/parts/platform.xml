@@ -1,4 +1,5 @@
-<!-- What every version needs. A version's own profile adds what only some versions have. -->
+<!-- Includes the parts that every product version needs. The profile of each version adds its
+     version-specific parts. -->
 <part>
     <use part="ports"/>
     <use part="clustering"/>

@@ -1,5 +1,6 @@
-<!-- Every port a server may open, and whether carbon.xml's Offset moves it (facts: ports, port list). 8005 is never opened;
-     the presenter port is not opened where the HA worker is on. -->
+<!-- Lists every port that a server can open, and whether the port offset in carbon.xml applies to
+     it (facts: ports, port list). The server never opens port 8005, and an HA worker does not open
+     the presenter port. -->
 <part>
     <port id="https" number="9443" users="people" what="Web console and services (HTTPS)"/>
     <port id="http" number="9763" users="people" what="Web console and services (HTTP)"/>

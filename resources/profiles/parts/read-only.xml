@@ -1,5 +1,7 @@
-<!-- Places that plans do not write, and that tell what a home is. Files are named below the folder of the configuration.
-     The import lists those with a `what`, unless they have the `default`; with an `issue` too, all homes must have the same. -->
+<!-- Lists settings that DAS Setup reads from an installation folder but never writes. File paths
+     are relative to the configuration folder. The import reports a setting that has a `what`
+     attribute unless its value equals `default`. If the setting also has an `issue` attribute, all
+     nodes must have the same value. -->
 <part>
     <read id="membership.scheme" file="axis2/axis2.xml" at="/axisconfig/clustering/parameter[@name='membershipScheme']"
           default="wka" what="the membership scheme"/>

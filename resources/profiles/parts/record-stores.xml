@@ -1,6 +1,7 @@
-<!-- Where events and results are kept. The data sources are not enough: analytics-config.xml has to name them, and a
-     store that is listed but cannot be reached is fatal (facts: event store, stores). `category` belongs to RDBMS stores and
-     is ignored by the HBase ones, so it stays. -->
+<!-- Configures the record stores for events and processed data. Each store needs both a datasource
+     and a reference to it in analytics-config.xml, and a listed store that cannot be reached is a
+     fatal error (facts: event store, stores). The `category` property is left in place, because
+     only RDBMS stores use it and HBase stores ignore it. -->
 <part>
     <file path="${product.configuration}/datasources/analytics-datasources.xml" kind="xml">
         <set id="processedDb.url" at="/datasources-configuration/datasources/datasource[name='${processedData.source}']/definition/configuration/url"

@@ -1,7 +1,9 @@
-<!-- A second data source of one name is fatal, so the stock ones are edited in place (facts: files, datasource files). Each node
-     keeps a registry database of its own; users and the mounted registry are shared. -->
+<!-- Configures the local registry of each node, the shared registry and the shared user store. The
+     original datasources are edited in place, because two datasources with the same name are a
+     fatal error (facts: files, datasource files). -->
 <part>
-    <!-- validationInterval is shorter than any restart of MySQL: no pool lends a connection that did not survive it. -->
+    <!-- validationInterval is shorter than any restart of MySQL, so a pool never hands out a
+         connection that a restart has broken. -->
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml">
         <set id="carbonDb.user" at="/datasources-configuration/datasources/datasource[name='${local.source}']/definition/configuration/username"
              value="${local.user}" when="local.isPlanned" why="The user of the database"/>

@@ -1,7 +1,9 @@
-<!-- Passwords in Secure Vault (facts: vault, secure vault): an alias in the configuration, where it leads to in
-     cipher-tool.properties, and the password in cipher-text.properties, which ciphertool.sh encrypts on the node. The
-     master and metrics data sources, the Subversion password, and the analytics data sources where Spark's executors
-     can read them. Aliases that are there stay; once the vault is encrypted, so do passwords that are not in it. -->
+<!-- Moves passwords to Secure Vault (facts: vault, secure vault). Each password needs an alias in
+     its configuration file, the location of that alias in cipher-tool.properties, and its value in
+     cipher-text.properties, which ciphertool.sh encrypts on the node. This covers the master and
+     metrics datasources, the Subversion password, and the analytics datasources if Spark's
+     executors can read the vault. Existing aliases are kept. Once the vault is encrypted, no
+     further passwords are moved into it. -->
 <part>
     <file path="${product.configuration}/datasources/master-datasources.xml" kind="xml" when="vault.isOn">
         <set id="vault.master.namespace" at="/datasources-configuration/@xmlns:svns" value="http://org.wso2.securevault/configuration"

@@ -1,6 +1,7 @@
-<!-- Names, ports and the deployment synchronizer. What differs on each node stands last, as in all parts: what comes
-     before it is done once for all. The first value of a key wins, so the existing elements are
-     edited; a second one further down would be ignored (facts: files, repeated elements). -->
+<!-- Configures host names, the port offset and the deployment synchronizer in carbon.xml. Existing
+     elements are edited in place, because the server uses the first value of a key and ignores
+     later ones (facts: files, repeated elements). As in all parts, node-specific edits come last,
+     so that the preceding edits are computed only once for all nodes. -->
 <part>
     <file path="${product.configuration}/carbon.xml" kind="xml">
         <uncomment id="server.offset" at="/Server/Ports/Offset" value="${node.portOffset}" default="0" when="!node.hasOffsetOption"
@@ -28,7 +29,8 @@
         <uncomment id="server.managementHostName" at="/Server/MgtHostName" value="${node.managementHostName}" when="node.managementHostName"
                    after="/Server/HostName" why="Host name of the management console" stock=""/>
     </file>
-    <!-- It overrides carbon.xml (facts: ports, port offset). -->
+    <!-- A -DportOffset option in the launcher overrides the port offset in carbon.xml
+         (facts: ports, port offset). -->
     <file path="${product.launcher}" kind="shell" when="node.hasOffsetOption" optional="true">
         <java-option id="launcher.offset" at="-DportOffset" value="${node.portOffset}" why="Port offset, for several nodes on one host"/>
     </file>

@@ -1,5 +1,6 @@
-<!-- EI 6.0.0 to 6.1.1 take the folders below the symbolic link from these options, and from nothing else. The link
-     itself stays unresolved in them: "link/.." is the parent of its target (facts: spark, link options). -->
+<!-- EI 6.0.0 to 6.1.1 read the folders below Spark's symbolic link only from these Java options.
+     The paths must not be simplified, because "link/.." means the parent folder of the link's
+     target (facts: spark, link options). -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <java-option id="launcher.link.configuration" at="-Dcarbon.das.symlink.config.dir.path" value="${spark.symbolicLink}/conf"

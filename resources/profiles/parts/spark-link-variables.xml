@@ -1,6 +1,7 @@
-<!-- EI 6.2.0 and 6.3.0 take the folders below the symbolic link from these variables. The guide changes the first of them
-     in load-spark-env-vars.sh, but the launcher sets all six again after that file, so they are changed here and that file
-     stays as it is (facts: spark, link options). -->
+<!-- EI 6.2.0 and 6.3.0 read the folders below Spark's symbolic link from these environment
+     variables. WSO2's guide changes the first one in load-spark-env-vars.sh, but the launcher sets
+     all six again after running that script. This part therefore edits the launcher instead
+     (facts: spark, link options). -->
 <part>
     <file path="${product.launcher}" kind="shell" when="node.runsSpark spark.symbolicLink" optional="true">
         <set id="launcher.link.configuration" at="export CARBON_CONFIG_DIR_PATH" value="${spark.symbolicLink}/conf"

@@ -1,4 +1,4 @@
-<!-- Read only by nodes that run the analytics engine (facts: spark, settings). -->
+<!-- Configures spark-defaults.conf, which only analyzer nodes read (facts: spark, settings). -->
 <part>
     <file path="${product.configuration}/analytics/spark/spark-defaults.conf" kind="properties" when="node.runsSpark !cluster.isStandalone">
         <set id="spark.master" at="carbon.spark.master" value="${spark.effectiveMaster}"

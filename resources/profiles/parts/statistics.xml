@@ -1,5 +1,5 @@
-<!-- The statistics that API Manager shows: Spark's scripts write them here, API Manager reads them (facts: clients, statistics). The
-     stock file of each node is seen by nobody else. -->
+<!-- Configures the shared statistics database, which Spark scripts write and API Manager reads
+     (facts: clients, statistics). The original H2 file would be visible only to its own node. -->
 <part>
     <file path="${product.configuration}/datasources/stats-datasources.xml" kind="xml" when="statistics.isPlanned">
         <set id="statisticsDb.url" at="/datasources-configuration/datasources/datasource[name='${statistics.source}']/definition/configuration/url"

@@ -1,4 +1,5 @@
-<!-- A start waits for this many nodes with each type of task, so it must not exceed the receivers or the analyzers
+<!-- Sets taskServerCount. A starting server waits until this many nodes offer each type of task, so
+     the value must not exceed the number of receivers or the number of analyzers
      (facts: clustering, task servers). -->
 <part>
     <file path="${product.configuration}/etc/tasks-config.xml" kind="xml" when="!cluster.isStandalone">
