@@ -1,7 +1,7 @@
 <!-- The profile of WSO2 API Manager Analytics Server 2.2.0/2.5.0. This product is Data Analytics
      Server with product-specific artifacts and a default port offset of 1
-     (facts: versions, components). Both releases share this profile, because they have the same
-     version.txt and need the same edits. -->
+     (facts: versions, components). Both releases share this profile, because they report the same
+     version and need the same edits. -->
 <profile id="wso2am-analytics-2.2.0" title="WSO2 AM Analytics 2.2.0/2.5.0" version-line="WSO2 API Manager Analytics Server v2.2.0/2.5.0" kernels="4.4.26 4.4.32"
          configuration="repository/conf" launcher="bin/wso2server.sh"
          driver-folder="repository/components/lib" bundle-folder="repository/components/dropins"
