@@ -144,8 +144,8 @@ struct Databases {
     Database statistics;
     /// An optional database of IP address locations for API Manager and Identity Server Analytics.
     Database geolocation;
-    /// The common settings of all local registries. NodePlan::database has each node's database
-    /// name.
+    /// The common settings of all local registries.
+    /// NodePlan::database has each node's database name.
     Database local;
     QJsonObject unknownKeys;
 
@@ -311,8 +311,8 @@ int megabytesOf(const QString &heapSize);
 bool isStandalone(const ClusterPlan &plan);
 
 /// Returns true if the node runs the event processor in high-availability (HA) mode. Only the first
-/// two receivers do, and only if the plan has at least two (facts: event processing, two
-/// receivers).
+/// two receivers do, and only if the plan has at least two
+/// (facts: event processing, two receivers).
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns true if `master`, a value of carbon.spark.master, refers to an external Spark cluster

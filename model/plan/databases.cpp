@@ -66,8 +66,8 @@ constexpr std::array kSharedDatabases{
                    .datasourceName = "WSO2_ANALYTICS_EVENT_STORE_DB"_L1,
                    .presence = Presence::IfSet,
                    .holdsEvents = true},
-    // API Manager looks up the statistics datasource by this JNDI name (facts: clients,
-    // statistics).
+    // API Manager looks up the statistics datasource by this JNDI name
+    // (facts: clients, statistics).
     SharedDatabase{.key = "statistics"_L1,
                    .member = &Databases::statistics,
                    .defaultName = "statdb"_L1,

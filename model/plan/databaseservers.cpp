@@ -34,8 +34,8 @@ struct ExpandedPlan {
             });
         if (existing != plan.connections.end())
             return existing->name;
-        // A connection without host or URL only supplies the user. Fill it in instead of adding
-        // one.
+        // A connection without host or URL only supplies the user.
+        // Fill it in instead of adding one.
         const auto baseEntry =
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseEntry->host.isEmpty() && baseEntry->url.isEmpty())

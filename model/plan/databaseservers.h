@@ -11,16 +11,16 @@ namespace das {
 /// Use the result to describe the servers to users, not to generate configuration files.
 ClusterPlan withConnectionsForUrls(const ClusterPlan &plan);
 
-/// The part of a plan and its passwords that concerns one database server. The plan has exactly one
-/// connection.
+/// The part of a plan and its passwords that concerns one database server.
+/// The plan has exactly one connection.
 struct DatabaseServer {
     ClusterPlan plan;
     Secrets secrets;
 };
 
 /// Returns every database server that the plan refers to in a connection or a JDBC URL. A server
-/// that appears only in a URL is assigned only the database password that the nodes would send to
-/// it.
+/// that appears only in a URL is assigned only the database password that the
+/// nodes would send to it.
 QList<DatabaseServer> databaseServers(const ClusterPlan &plan, const Secrets &secrets = {});
 
 /// Returns "jdbc:db2" or "jdbc:h2" if all shared databases of the connection have such URLs, or an
@@ -31,8 +31,8 @@ QString unsupportedScheme(const ClusterPlan &plan, const DatabaseConnection &con
 /// "H2" if the connection has an unsupportedScheme().
 QString serverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
-/// Returns the display name of the connection's JDBC driver, such as "PostgreSQL JDBC" or "DB2
-/// JDBC".
+/// Returns the display name of the connection's JDBC driver, such as
+/// "PostgreSQL JDBC" or "DB2 JDBC".
 QString driverTitle(const ClusterPlan &plan, const DatabaseConnection &connection);
 
 /// Returns the first connection of each supported server type for which the plan has no driver jar.

@@ -143,8 +143,8 @@ constexpr StrictModeWorkaround kMySqlStrictMode{
 
 // The MySQL row has the driver classes of Connector/J 5 and 8 (facts: databases, drivers). Its
 // default URL parameters disable TLS, because Connector/J 5.1 has no TLS version that current Java
-// accepts. They also allow retrieving MySQL 8's public key, and select UTF-8 for non-Latin user
-// names.
+// accepts. They also allow retrieving MySQL 8's public key, and select UTF-8 for
+// non-Latin user names.
 constexpr std::array kDatabaseTypes{
     DatabaseType{"mysql"_L1,
                  "MySQL"_L1,
@@ -172,8 +172,8 @@ constexpr std::array kDatabaseTypes{
                  readStandardUrl,
                  mySqlClientCommand,
                  mySqlCreationSql},
-    // The validation query ends with COMMIT, so that an idle pooled connection holds no
-    // transaction.
+    // The validation query ends with COMMIT, so that an idle pooled
+    // connection holds no transaction.
     DatabaseType{
         "postgresql"_L1,
         "PostgreSQL"_L1,

@@ -64,8 +64,8 @@ struct StrictModeWorkaround {
     const char *lenientVersions;
     /// A note for generated SQL on which of the scripts {newer} and {older} suits which version.
     QLatin1StringView twoScriptsNote;
-    /// A note for generated SQL that the only script, {older}, must run with strict mode turned
-    /// off.
+    /// A note for generated SQL that the only script, {older}, must run with
+    /// strict mode turned off.
     QLatin1StringView singleScriptNote;
     /// A shell snippet that selects a command by server version. The arguments are %1 host, %2
     /// port, %3 user, %4 the command for older servers and %5 the command for newer servers.
@@ -96,8 +96,8 @@ struct DatabaseType {
     int port;
     /// The prefix of the server's JDBC URLs, such as "jdbc:mysql:".
     QLatin1StringView scheme;
-    /// The base name of the server's SQL scripts in a product pack: "mssql" for
-    /// dbscripts/mssql.sql.
+    /// The base name of the server's SQL scripts in a product
+    /// pack: "mssql" for dbscripts/mssql.sql.
     QLatin1StringView scriptName;
     /// The name of the server setting that limits the number of connections.
     QLatin1StringView connectionLimitSetting;
@@ -117,8 +117,8 @@ struct DatabaseType {
     QLatin1StringView validationQuery;
     /// The opening and closing characters that quote an identifier in SQL.
     std::array<QChar, 2> quotes;
-    /// True if the server has one user (schema) per purpose instead of one database, as Oracle
-    /// does.
+    /// True if the server has one user (schema) per purpose instead of one
+    /// database, as Oracle does.
     bool usesUserAsDatabase;
     /// The workaround for strict mode, or nullptr if all server versions accept the same scripts.
     const StrictModeWorkaround *strictMode;
@@ -133,8 +133,8 @@ struct DatabaseType {
     /// Parses a JDBC URL of this server type. Returns std::nullopt if its form is not supported.
     std::optional<DatabaseUrl> (*readUrl)(const QString &url);
     /// Returns the shell command that runs the SQL file `script` with the server's own client. An
-    /// empty `database` selects the administrative default; `allowsZeroDates` turns off strict
-    /// mode.
+    /// empty `database` selects the administrative default; `allowsZeroDates`
+    /// turns off strict mode.
     QString (*clientCommand)(const DatabaseConnection &connection, const QString &database,
                              const QString &script, bool allowsZeroDates);
     /// Returns the SQL statements that create `database`. If `isLatin1` is true, MySQL uses the
@@ -190,8 +190,8 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 /// Returns `url` without the password in "user:password@" and without any password parameters.
 QString withoutUrlPassword(const QString &url);
 /// Returns `url` with the keystore password parameters of `previousUrl` appended, because a plan
-/// never stores them. Returns `url` unchanged if it has no parameters or is for another server
-/// type.
+/// never stores them. Returns `url` unchanged if it has no parameters or is for
+/// another server type.
 QString withKeystorePasswords(QString url, const QString &previousUrl);
 /// Returns true if the name of the URL parameter `option` ("key=value") contains "password".
 bool isPasswordOption(const QString &option);

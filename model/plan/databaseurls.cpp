@@ -36,8 +36,8 @@ void parseUrlParameters(const QString &options, QChar separator, DatabaseUrl &pa
     parts.options = otherParameters.join(separator);
 }
 
-/// Extracts the hosts from a JDBC URL of any form as a comma-separated list of "host:port" or
-/// "host".
+/// Extracts the hosts from a JDBC URL of any form as a comma-separated list of
+/// "host:port" or "host".
 QString hostsOfUrl(const QString &url)
 {
     static const QRegularExpression address(

@@ -10,8 +10,8 @@ namespace das {
 QString buildStandardUrl(const DatabaseConnection &connection, const QString &database);
 /// Parses a URL in the form of buildStandardUrl(). Returns std::nullopt for any other form.
 std::optional<DatabaseUrl> readStandardUrl(const QString &url);
-/// Parses a URL like readStandardUrl(), and moves the currentSchema parameter to
-/// DatabaseUrl::schema.
+/// Parses a URL like readStandardUrl(), and moves the
+/// currentSchema parameter to DatabaseUrl::schema.
 std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url);
 /// Builds an Oracle thin URL that ends in HOST:PORT/SERVICE, or in HOST:PORT:SID if the connection
 /// has no service name.
@@ -25,8 +25,8 @@ QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &d
 /// the URL has no database name.
 std::optional<DatabaseUrl> readSqlServerUrl(const QString &url);
 
-/// Returns a connection to the server in `url`. The name, user and driver are copied from
-/// `baseConnection`.
+/// Returns a connection to the server in `url`.
+/// The name, user and driver are copied from `baseConnection`.
 DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection &baseConnection);
 /// Returns true if both connections refer to the same database server, regardless of the user.
 bool isSameServer(const DatabaseConnection &connection, const DatabaseConnection &other);

@@ -19,8 +19,8 @@ namespace {
 /// The maximum nesting depth of a JSON document. A valid plan is only five levels deep.
 constexpr std::size_t kMaxDepth = 64;
 
-/// Builds a JsonNode tree from RapidJSON's SAX events. A handler stops the parser by returning
-/// false.
+/// Builds a JsonNode tree from RapidJSON's SAX events.
+/// A handler stops the parser by returning false.
 class TreeBuilder {
 public:
     TreeBuilder(QByteArrayView bytes, const rapidjson::MemoryStream &stream)

@@ -40,8 +40,8 @@ private:
     std::optional<Error> m_error;
 };
 
-/// The maximum number of nodes. Some rules compare all pairs of nodes, which takes seconds at this
-/// size.
+/// The maximum number of nodes. Some rules compare all pairs of nodes, which takes
+/// seconds at this size.
 constexpr std::size_t kMaxNodes = 5000;
 
 /// Reads one JSON object of a plan file into a part of the plan, as a visitor for visitPart(). Keys
@@ -59,8 +59,8 @@ public:
     }
 
     /// Returns the value of `key`, or an invalid QVariant if the key is absent. Records an error if
-    /// the type differs from that of `prototype`, or if a non-empty `allowedValues` lacks the
-    /// value.
+    /// the type differs from that of `prototype`, or if a non-empty
+    /// `allowedValues` lacks the value.
     QVariant value(QLatin1StringView key, const QVariant &prototype,
                    const QStringList &allowedValues = {}, Presence presence = Presence::Required)
     {
@@ -121,8 +121,8 @@ public:
     {
         readObject(key, part, Presence::Required, readFields);
     }
-    /// Reads a JSON object that maps names to parts, in file order. Records an error if it is
-    /// empty.
+    /// Reads a JSON object that maps names to parts, in file order.
+    /// Records an error if it is empty.
     template <typename Part>
     void namedObjects(QLatin1StringView key, QList<Part> &parts)
     {
@@ -301,8 +301,8 @@ void readNamesOfVersion1(ObjectReader &names, ClusterPlan &plan)
     plan.databases.local.connection = server;
 }
 
-/// Reads format version 1, which has a single server under the key "mysql" and only a name for each
-/// database.
+/// Reads format version 1, which has a single server under the key "mysql" and only
+/// a name for each database.
 void readVersion1(ObjectReader &root, ClusterPlan &plan)
 {
     const QLatin1StringView server = defaultDatabaseType().name;

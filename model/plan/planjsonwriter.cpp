@@ -94,8 +94,8 @@ public:
         m_writer.EndArray();
     }
 
-    /// Writes `part` as a JSON object: first `leadingMembers`, then the settings, then unrecognized
-    /// keys.
+    /// Writes `part` as a JSON object: first `leadingMembers`, then the settings,
+    /// then unrecognized keys.
     void writeObject(const auto &part, const QJsonObject &leadingMembers = {})
     {
         m_writer.StartObject();

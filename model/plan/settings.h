@@ -66,8 +66,8 @@ void visitPartsAfterDatabases(auto &visitor, auto &plan)
 /// Passes the contents of `part` to `visitor`, in the order of the plan file.
 ///
 /// The visitor receives plain values through settings(), a nested part through object(), parts
-/// keyed by name through namedObjects(), an array of parts through list(), and hosts through
-/// hostTable().
+/// keyed by name through namedObjects(), an array of parts through list(),
+/// and hosts through hostTable().
 template <typename Part>
 void visitPart(auto &visitor, Part &part)
 {

@@ -6,8 +6,8 @@ namespace das {
 
 namespace {
 
-/// DB2 has no DatabaseType, but its connection pools still need a validation query that DB2
-/// accepts.
+/// DB2 has no DatabaseType, but its connection pools still need a validation
+/// query that DB2 accepts.
 constexpr auto kDb2Scheme = "jdbc:db2:"_L1;
 constexpr auto kDb2ValidationQuery = "SELECT 1 FROM SYSIBM.SYSDUMMY1"_L1;
 
@@ -38,8 +38,8 @@ QList<NodeDatabase> databasesOfNode(const ClusterPlan &plan, const NodePlan &nod
 }
 
 /// Returns the name of the flag that allows storing the database's password in Secure Vault. The
-/// flag depends on the kind of database, because Spark's executors read some passwords without the
-/// vault.
+/// flag depends on the kind of database, because Spark's executors read some
+/// passwords without the vault.
 QString vaultFlagOf(TableSource tables)
 {
     if (tables == TableSource::Product || tables == TableSource::Manual)
@@ -60,8 +60,8 @@ QString urlToWrite(const NodeDatabase &nodeDatabase, const DatasourceInfo &sourc
 }
 
 /// Returns the password to write to the datasource, or std::nullopt to keep the existing password.
-/// Returns an empty string if the user of the first connection changes and no password was
-/// supplied.
+/// Returns an empty string if the user of the first connection changes and
+/// no password was supplied.
 std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const ClusterPlan &plan,
                                        const Secrets &secrets, const DatasourceInfo &source)
 {
@@ -82,8 +82,8 @@ std::optional<QString> passwordToWrite(const NodeDatabase &nodeDatabase, const C
 }
 
 /// Adds the password and Secure Vault facts of a datasource. An already encrypted vault gets no new
-/// alias, because its plain-text password would make the next start fail (facts: vault,
-/// ciphertool.sh).
+/// alias, because its plain-text password would make the next start fail
+/// (facts: vault, ciphertool.sh).
 void addPasswordFacts(Facts &facts, const NodeDatabase &nodeDatabase, const DatasourceInfo &source,
                       std::optional<QString> password)
 {
@@ -127,14 +127,14 @@ void addDatasourceFacts(Facts &facts, const NodeDatabase &nodeDatabase,
     facts.texts[key + u"driverClass"_s] = driverClassOf(connection, nodeDatabase.url);
     facts.texts[key + u"validationQuery"_s] = isDb2 ? kDb2ValidationQuery : type.validationQuery;
     facts.flags[key + u"isPlanned"_s] = nodeDatabase.isPlanned && source.file.isEmpty();
-    // The original validation query works with MySQL, so replace a query only for a new server
-    // type.
+    // The original validation query works with MySQL, so replace a query only
+    // for a new server type.
     facts.flags[key + u"needsQuery"_s] =
         isDb2 ? !source.url.startsWith(kDb2Scheme)
               : currentType != &type && (currentType != nullptr || !isMySql(type));
     // Apply the SQL Server and PostgreSQL corrections only when a datasource moves to that server
-    // type. An existing database already has its tables, and its server may be too old for the
-    // corrections.
+    // type. An existing database already has its tables, and its server may be
+    // too old for the corrections.
     const bool isTypeChanged = nodeDatabase.isPlanned && currentType != &type;
     const bool isRecordStore = nodeDatabase.tables == TableSource::Product;
     facts.flags[u"spark.comesToSqlServer"_s] |=

@@ -14,8 +14,8 @@ namespace {
 /// Returns the taskServerCount for tasks-config.xml. A server finishes starting only when this many
 /// nodes offer each kind of task (facts: clustering, task servers).
 ///
-/// The result is the default of 2 if receivers and analyzers each start at least in pairs,
-/// otherwise
+/// The result is the default of 2 if receivers and analyzers each start at
+/// least in pairs, otherwise
 /// 1. An analyzer that is also a receiver starts in the first step of startOrder(), and must not
 /// wait for an analyzer of the next step.
 int taskServerCount(const ClusterPlan &plan)
@@ -96,8 +96,8 @@ TextMap fileToCopy(const QString &path, const QString &planKey)
 }
 
 /// Adds the lists of JDBC drivers and SVN client libraries to copy. Plain jars are listed
-/// separately, because the server converts them to OSGi bundles itself (facts: subversion, client
-/// libraries).
+/// separately, because the server converts them to OSGi bundles itself
+/// (facts: subversion, client libraries).
 void addJars(Facts &facts, const ClusterPlan &plan)
 {
     QList<TextMap> &drivers = facts.lists[u"database.driverJars"_s];
@@ -155,8 +155,8 @@ Facts flagFactsFor(const ProductProfile &profile, const ClusterPlan &plan, const
                 {u"node.isReceiver"_s, node.roles.testFlag(Role::Receiver)},
                 {u"node.runsSpark"_s, runsSpark},
                 {u"node.isHaWorker"_s, isHaWorker(plan, node)},
-                // Some versions lack the launcher option -dashboardNode (facts: launcher, role
-                // options).
+                // Some versions lack the launcher option -dashboardNode
+                // (facts: launcher, role options).
                 {u"node.needsLauncherFlags"_s,
                  node.roles == Roles(Role::Dashboard) && !traits.dashboardOption},
                 {u"eventStore.isHBase"_s, plan.eventStore.kind == EventStoreKind::HBase},
@@ -211,8 +211,8 @@ Facts NodeFactsBuilder::forNode(const NodePlan &node) const
     QList<TextMap> &flags = facts.lists[u"launcher.flags"_s];
     for (const QString &flag : startFlags(m_profile, node.roles))
         flags.append({{u"item.name"_s, flag}});
-    // In the minimum HA pattern, a node's member list includes the node itself. Otherwise it does
-    // not.
+    // In the minimum HA pattern, a node's member list includes the node itself.
+    // Otherwise it does not.
     QList<TextMap> &members = facts.lists[u"cluster.members"_s];
     for (qsizetype i = 0; i < m_members.size(); ++i) {
         if (isWellKnown(m_plan, m_plan.nodes[i]) &&

@@ -21,8 +21,8 @@ struct Facts {
     TextMap texts = {};
     /// The boolean values that `when` conditions test, keyed by name.
     QMap<QString, bool> flags = {};
-    /// The lists that `for-each` iterates over. The placeholder names of an item start with
-    /// "item.".
+    /// The lists that `for-each` iterates over.
+    /// The placeholder names of an item start with "item.".
     QMap<QString, QList<TextMap>> lists = {};
 
     /// Returns true if every term of `condition` is true. The terms are space-separated flag names,
@@ -73,14 +73,14 @@ QString fillPlaceholders(const QString &text, const Facts &facts);
 QList<EditOp> expandEdits(const FileTemplate &file, const Facts &facts);
 
 /// Adds the facts about each datasource, prefixed with its purpose ("users.url",
-/// "users.isPlanned"), and about the registry mounts. `facts` must already contain the "vault.*"
-/// flags.
+/// "users.isPlanned"), and about the registry mounts.
+/// `facts` must already contain the "vault.*" flags.
 void addDatabaseFacts(Facts &facts, const ClusterPlan &plan, const NodePlan &node,
                       const Secrets &secrets, const HomeNames &names);
 
 /// Returns the names of the datasource files whose passwords remain plain text on analyzers
-/// although the plan uses Secure Vault. Spark's executors cannot decrypt them (facts: vault,
-/// spark).
+/// although the plan uses Secure Vault. Spark's executors cannot decrypt them
+/// (facts: vault, spark).
 QStringList filesWithoutVault(const ProductProfile &profile, const ClusterPlan &plan);
 
 } // namespace das

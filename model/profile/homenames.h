@@ -77,8 +77,8 @@ struct HomeNames {
     bool hasOffsetOption = false;
     /// True if the node already runs the event processor as a high-availability (HA) worker.
     bool isInHa = false;
-    /// True if the event processor is in HA mode but is not a worker (facts: event processing,
-    /// modes).
+    /// True if the event processor is in HA mode but is not a worker
+    /// (facts: event processing, modes).
     bool isPresenter = false;
     /// The value of carbon.spark.master to use if the plan names no external Spark cluster.
     QString sparkMaster;

@@ -92,8 +92,8 @@ std::optional<int> FreePorts::findFreeOffset(qsizetype index) const
         const auto isFree = [&](const EffectivePort &port) {
             const bool isDuplicate = nodePorts.contains(port.number);
             nodePorts.insert(port.number);
-            // Ignore collisions of the cluster port, which comes first. No port offset can resolve
-            // them.
+            // Ignore collisions of the cluster port, which comes first.
+            // No port offset can resolve them.
             return !isDuplicate && isPort(port.number) &&
                    (nodePorts.size() == 1 || !usedPorts.contains(port.number));
         };

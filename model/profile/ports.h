@@ -48,8 +48,8 @@ public:
     /// configured port. Returns std::nullopt if no port up to 65535 is free.
     std::optional<int> findFreeClusterPort(qsizetype index) const;
     /// Returns the smallest port offset, starting at the product's default, at which the ports of
-    /// the node at `index` collide with no port on its host. Returns std::nullopt if none up to
-    /// 1000 fits.
+    /// the node at `index` collide with no port on its host.
+    /// Returns std::nullopt if none up to 1000 fits.
     std::optional<int> findFreeOffset(qsizetype index) const;
     /// Assigns the default or next free cluster port and port offset to a new node. The node is
     /// remembered, so that later nodes on the same host get different ports.
@@ -61,8 +61,8 @@ private:
 
     ClusterPlan m_plan;
     const ProductProfile *m_profile;
-    /// The ports at port offset 0, keyed by a number that encodes the roles and the HA worker
-    /// state.
+    /// The ports at port offset 0, keyed by a number that encodes the roles
+    /// and the HA worker state.
     mutable QHash<int, QList<EffectivePort>> m_portCache;
 };
 

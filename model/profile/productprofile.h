@@ -3,8 +3,8 @@
 /// \file
 /// A product profile describes one supported product version: its folders, its ports, and every
 /// edit that turns the original files into a cluster node. Profiles are read from
-/// resources/profiles/. change/ applies their edits, and pack/ and import/ use them to read
-/// existing settings.
+/// resources/profiles/. change/ applies their edits, and pack/ and import/
+/// use them to read existing settings.
 #include "document/planedit.h"
 #include "plan/clusterplan.h"
 
@@ -14,8 +14,8 @@
 
 namespace das {
 
-/// One edit of a profile, or a setting that is only read. Its texts may contain ${name}
-/// placeholders.
+/// One edit of a profile, or a setting that is only read.
+/// Its texts may contain ${name} placeholders.
 struct EditTemplate {
     EditOp op;
     QString when; /// The name of a list in Facts::lists. If set, the edit is repeated for each item
@@ -90,8 +90,8 @@ struct ProductTraits {
     bool writeOptimizedStore = false;
     /// True if the launcher supports the option -dashboardNode (facts: launcher, role options).
     bool dashboardOption = true;
-    /// True if the product has the machine learner that -DdisableMl turns off (facts: launcher,
-    /// flags).
+    /// True if the product has the machine learner that -DdisableMl turns off
+    /// (facts: launcher, flags).
     bool machineLearner = false;
     /// True if a starting server waits for taskServerCount nodes (facts: clustering, task servers).
     bool taskServerCount = false;
@@ -102,8 +102,8 @@ struct ProductTraits {
     bool hazelcastXml = false;
     /// The possible paths of the index node ID file, relative to the installation folder, with the
     /// current location first. The server writes the file at its first start, and the ID determines
-    /// which index shards the node owns (facts: event store, node id). Empty if there is no such
-    /// file.
+    /// which index shards the node owns (facts: event store, node id).
+    /// Empty if there is no such file.
     QStringList nodeIdFiles;
     /// True if the port offset applies to the HA ports 11224 and 10005 (facts: ports, port offset).
     bool haPortsFollowOffset = false;
@@ -116,14 +116,14 @@ struct ProductTraits {
     /// True if the password of the statistics database can be in Secure Vault even though Spark's
     /// executors cannot read the vault (facts: vault, spark).
     bool statisticsInVault = false;
-    /// True if the product pack has the files that ciphertool.sh needs (facts: vault,
-    /// ciphertool.sh).
+    /// True if the product pack has the files that ciphertool.sh needs
+    /// (facts: vault, ciphertool.sh).
     bool cipherTool = true;
-    /// True if the product requires Java 8. Otherwise it also runs on Java 7 (facts: versions,
-    /// java).
+    /// True if the product requires Java 8. Otherwise it also runs on Java 7
+    /// (facts: versions, java).
     bool needsJava8 = false;
-    /// True if HA mode can save the event processor's state to disk (facts: event processing,
-    /// state).
+    /// True if HA mode can save the event processor's state to disk
+    /// (facts: event processing, state).
     bool haPersistence = false;
     /// The value of carbon.spark.master for the embedded Spark cluster: "local" or "carbon"
     /// (facts: spark, master setting).
@@ -144,8 +144,8 @@ struct ProductProfile {
     QString title;
     /// The text of bin/version.txt, which identifies the product version.
     QString versionLine;
-    /// The Carbon kernel versions of the releases that the profile covers (facts: versions,
-    /// components).
+    /// The Carbon kernel versions of the releases that the profile covers
+    /// (facts: versions, components).
     QStringList kernels;
     /// The configuration folder, relative to the installation folder, such as "repository/conf".
     QString configuration;

@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Gives the rest of the program access to the product profiles that are compiled in as Qt
-/// resources.
+/// Gives the rest of the program access to the product profiles that are
+/// compiled in as Qt resources.
 #include "profile/productprofile.h"
 #include "support/result.h"
 
@@ -17,8 +17,8 @@ Result<QList<ProductProfile>> loadProfiles();
 const QList<ProductProfile> &builtInProfiles();
 
 /// Returns the built-in profile with the ID `id`, or nullptr if there is none. This function is
-/// thread-safe. It loads each profile on first use, because loading all would slow down most
-/// commands.
+/// thread-safe. It loads each profile on first use, because loading all would
+/// slow down most commands.
 const ProductProfile *profileById(QStringView id);
 
 } // namespace das

@@ -8,8 +8,8 @@
 namespace das {
 
 /// Returns the Java system properties to set to true for a node with `roles` (facts: launcher,
-/// flags). The list is empty if the node has all roles, or if the launcher has an option for its
-/// single role.
+/// flags). The list is empty if the node has all roles, or if the launcher has an
+/// option for its single role.
 QStringList startFlags(const ProductProfile &profile, Roles roles);
 
 /// Returns true if Spark binds to the address in SPARK_LOCAL_IP. This applies from carbon-analytics
@@ -26,8 +26,8 @@ QStringList launcherOptions(const ProductProfile &profile, const NodePlan &node,
                             bool flagsInLauncher);
 
 /// Returns the shell command that starts the node from its installation folder, such as
-/// "sh bin/wso2server.sh -receiverNode start". The command sets SPARK_LOCAL_IP if the node needs
-/// it.
+/// "sh bin/wso2server.sh -receiverNode start".
+/// The command sets SPARK_LOCAL_IP if the node needs it.
 QString startLine(const ProductProfile &profile, const NodePlan &node, bool flagsInLauncher);
 
 /// Returns the nodes in groups that start together: receivers, analyzers, indexers, then

@@ -347,8 +347,8 @@ void checkMariaDbUrlOptions(const ConnectionContext &context)
                     }));
 }
 
-/// Returns the server type to which the connection's driver class belongs, or nullptr if the class
-/// is unknown.
+/// Returns the server type to which the connection's driver class belongs, or
+/// nullptr if the class is unknown.
 const DatabaseType *serverTypeOfDriverClass(const ConnectionContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();

@@ -16,8 +16,8 @@ namespace {
 struct SurveyedPack {
     const PackSurvey &survey;
     QString planKey;
-    /// The subject of messages, such as "The product pack" or "The installation folder of
-    /// receiver1".
+    /// The subject of messages, such as "The product pack" or "The
+    /// installation folder of receiver1".
     QString name;
     /// The index of the node that owns the installation folder, or -1 for the product pack.
     qsizetype nodeIndex = -1;
@@ -212,8 +212,8 @@ void checkMissingRecordStoreQueries(const RuleInput &input, Issues &issues)
 }
 
 /// Reports nodes that would keep the original membership settings (Membership::Keep). With
-/// multicast and the single member 127.0.0.1, they would not join the cluster (facts: clustering,
-/// members).
+/// multicast and the single member 127.0.0.1, they would not join the cluster
+/// (facts: clustering, members).
 void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
 {
     if (input.plan.cluster.membership != Membership::Keep)
@@ -303,8 +303,8 @@ void checkPreconfiguredProductPack(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Returns true if a node depends on the jars in `pack`, rather than copying them from a template
-/// node.
+/// Returns true if a node depends on the jars in `pack`, rather than copying them
+/// from a template node.
 bool suppliesJarsToNode(const RuleInput &input, const SurveyedPack &pack)
 {
     if (pack.isHome())
@@ -386,8 +386,8 @@ void checkDriversMissingFromPacks(const RuleInput &input, Issues &issues)
 }
 
 /// Reports missing SVN client libraries. An `svn` program on the PATH is no substitute: from
-/// version 1.10 on, the node reports success but commits no new files (facts: subversion, client
-/// libraries).
+/// version 1.10 on, the node reports success but commits no new files
+/// (facts: subversion, client libraries).
 void checkSvnClientMissingFromPacks(const RuleInput &input, Issues &issues)
 {
     if (input.plan.deploymentSync.kind != SyncKind::Svn)

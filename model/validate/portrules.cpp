@@ -155,8 +155,8 @@ void checkPortCollisionsWithinNode(const RuleInput &input, Issues &issues)
         const QList<int> numbers = duplicatePortNumbers(input.ports[i]);
         if (numbers.isEmpty())
             continue;
-        // If the cluster port is involved, the fix changes that port. Otherwise it changes the port
-        // offset.
+        // If the cluster port is involved, the fix changes that port.
+        // Otherwise it changes the port offset.
         const bool involvesClusterPort = numbers.contains(node.port);
         issues.add(
             nodeKey(i, involvesClusterPort ? "port"_L1 : "portOffset"_L1),

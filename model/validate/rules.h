@@ -12,8 +12,8 @@
 
 namespace das {
 
-/// Collects the issues that rules report, and labels each with the ID and severity of the current
-/// rule.
+/// Collects the issues that rules report, and labels each with the ID and severity
+/// of the current rule.
 class Issues {
 public:
     /// Adds an issue about the value at `planKey`. `fix.label` must not be empty.

@@ -48,8 +48,8 @@ void checkMissingSvnUrlScheme(const RuleInput &input, Issues &issues)
                 [url](ClusterPlan &plan) { plan.deploymentSync.url = u"http://"_s + url; }});
 }
 
-/// Reports an svn+ssh URL, which the Carbon kernel does not support (facts: subversion,
-/// repository).
+/// Reports an svn+ssh URL, which the Carbon kernel does not support
+/// (facts: subversion, repository).
 void checkSvnSshUrl(const RuleInput &input, Issues &issues)
 {
     if (usesSvn(input) && schemeOf(input.plan.deploymentSync.url) == "svn+ssh"_L1)
@@ -69,8 +69,8 @@ void checkUnsupportedSvnUrlScheme(const RuleInput &input, Issues &issues)
                manualFix(Text::tr("Enter the URL of a Subversion repository")));
 }
 
-/// Reports the example URL from the original carbon.xml, or a URL that still has a guide's
-/// placeholders.
+/// Reports the example URL from the original carbon.xml, or a URL that
+/// still has a guide's placeholders.
 void checkPlaceholderSvnUrl(const RuleInput &input, Issues &issues)
 {
     static const QRegularExpression placeholderPattern(

@@ -18,8 +18,8 @@ bool isControlCharacter(QChar c)
     return changesDisplay(c) || c.unicode() >= 0xfffe;
 }
 
-/// Calls `visit(planKey, text)` for every free-text value of the plan, including each item of a
-/// list.
+/// Calls `visit(planKey, text)` for every free-text value of the plan, including
+/// each item of a list.
 void visitTexts(const RuleInput &input, const auto &visit)
 {
     for (const PlanValue &planValue : input.values) {

@@ -22,8 +22,8 @@ namespace das {
 QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
                       const PackSurveys &packs = {});
 
-/// Returns true if the rule `ruleId` is about the contents of a product pack or installation
-/// folder.
+/// Returns true if the rule `ruleId` is about the contents of a product pack
+/// or installation folder.
 bool isPackRule(const QString &ruleId);
 
 /// Returns the IDs of all rules, in the order in which they run.
