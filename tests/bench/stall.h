@@ -11,33 +11,34 @@
 
 namespace das::test {
 
-/// CPU time of this thread in ms: the machine has other work, too.
-inline double spent()
+/// Returns this thread's CPU time in milliseconds, which other load on the machine does not affect.
+inline double threadCpuTimeMs()
 {
     timespec time{};
     ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return double(time.tv_sec) * 1e3 + double(time.tv_nsec) / 1e6;
 }
 
-/// How long the window does not answer, at the longest, until all is over that `act` leads to.
-inline double longestStall(const std::function<void()> &act)
+/// Runs `action` and processes events until the resulting work is done. Returns the longest time
+/// for which the event loop was blocked, in milliseconds of CPU time.
+inline double longestStall(const std::function<void()> &action)
 {
-    constexpr double kNothing = 0.2;
-    constexpr int kQuiet = 10;
+    constexpr double kIdleThresholdMs = 0.2;
+    constexpr int kIdlePeriodMs = 10;
     double longest = 0;
-    QElapsedTimer quiet;
+    QElapsedTimer idleTimer;
     const auto measure = [&](const std::function<void()> &work) {
-        const double before = spent();
+        const double before = threadCpuTimeMs();
         work();
-        QCoreApplication::processEvents(); // once, as a turn of the event loop does
-        const double stall = spent() - before;
+        QCoreApplication::processEvents(); // This is one iteration of the event loop.
+        const double stall = threadCpuTimeMs() - before;
         longest = std::max(longest, stall);
-        if (stall > kNothing)
-            quiet.start();
+        if (stall > kIdleThresholdMs)
+            idleTimer.start();
     };
-    quiet.start();
-    measure(act);
-    while (quiet.elapsed() < kQuiet || !QThreadPool::globalInstance()->waitForDone(0)) {
+    idleTimer.start();
+    measure(action);
+    while (idleTimer.elapsed() < kIdlePeriodMs || !QThreadPool::globalInstance()->waitForDone(0)) {
         measure([] {});
         QThread::usleep(500);
     }

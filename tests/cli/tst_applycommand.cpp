@@ -34,7 +34,7 @@ private slots:
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "db-secret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-secret");
         m_plan = test::samplePlanWithHomes(m_folder->path());
-        m_stock = test::treeOf(homes());
+        m_stock = test::snapshotTree(homes());
     }
 
     void cleanup()
@@ -55,11 +55,11 @@ private slots:
     void second_apply_changes_nothing()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree once = test::treeOf(homes());
+        const test::Tree once = test::snapshotTree(homes());
         const CliRun again = apply();
         QCOMPARE(again.exitCode, int(ExitDone));
         QVERIFY(again.out.isEmpty());
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), once), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), once), QString());
         QCOMPARE(backupsOf(u"receiver1"_s).size(), 1);
     }
 
@@ -67,8 +67,9 @@ private slots:
     {
         QCOMPARE(runVerb({u"apply"_s, planFile(), u"--node"_s, u"indexer2"_s}).exitCode,
                  int(ExitDone));
-        QVERIFY(test::treeOf(home(u"indexer2"_s)) != stockOf(u"indexer2"_s));
-        QCOMPARE(test::differenceOf(test::treeOf(home(u"receiver1"_s)), stockOf(u"receiver1"_s)),
+        QVERIFY(test::snapshotTree(home(u"indexer2"_s)) != stockOf(u"indexer2"_s));
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
+                                       stockOf(u"receiver1"_s)),
                  QString());
     }
 
@@ -78,7 +79,8 @@ private slots:
         const CliRun run = apply();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("dashboard"), run.err.constData());
-        QCOMPARE(test::differenceOf(test::treeOf(home(u"receiver1"_s)), stockOf(u"receiver1"_s)),
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
+                                       stockOf(u"receiver1"_s)),
                  QString());
     }
 
@@ -88,7 +90,7 @@ private slots:
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
         const CliRun run = apply();
         QVERIFY(run.exitCode == ExitUsage || run.exitCode == ExitFailure);
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
     }
 
     void restore_recovers_bytes_modes_and_times()
@@ -97,7 +99,7 @@ private slots:
         const CliRun run = restore({});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QVERIFY(run.out.contains(home(u"receiver1"_s).toUtf8() + "/repository/conf/carbon.xml\n"));
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
         const CliRun again = restore({});
         QCOMPARE(again.exitCode, int(ExitDone));
         QVERIFY(again.err.contains("Nothing to restore"));
@@ -109,16 +111,16 @@ private slots:
         const QString carbon = home(u"analyzer1"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbon, edited, kPublicFile));
-        const test::Tree before = test::treeOf(homes());
+        const test::Tree before = test::snapshotTree(homes());
 
         const CliRun refused = restore({});
         QCOMPARE(refused.exitCode, int(ExitNo));
         QVERIFY2(refused.out.contains("-<!-- by hand -->"), refused.out.constData());
         QVERIFY(!refused.out.contains("secret"));
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), before), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), before), QString());
 
         QCOMPARE(restore({u"--force"_s}).exitCode, int(ExitDone));
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
         const QString kept =
             backupsOf(u"analyzer1"_s).first() + u"/written/repository/conf/carbon.xml"_s;
         QCOMPARE(readFile(kept).value_or(QByteArray()), edited);
@@ -133,20 +135,21 @@ private slots:
         const auto applied = [this](const QByteArray &plan) {
             if (!writeFile(planFile(), plan, kPublicFile) || apply().exitCode != ExitDone)
                 return test::Tree();
-            return test::withoutTimes(test::treeOf(homes()));
+            return test::withoutTimes(test::snapshotTree(homes()));
         };
         const test::Tree fresh = applied(second);
         QCOMPARE(restore({}).exitCode, int(ExitDone));
         QVERIFY(!fresh.isEmpty());
         const test::Tree one = applied(first);
-        QVERIFY(!test::differenceOf(one, fresh).isEmpty());
-        QCOMPARE(test::differenceOf(applied(second), fresh), QString());
+        QVERIFY(!test::firstDifference(one, fresh).isEmpty());
+        QCOMPARE(test::firstDifference(applied(second), fresh), QString());
         QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitDone));
         // Each write is a step back; the stock files are the last.
         QCOMPARE(restore({}).exitCode, int(ExitDone));
-        QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(homes())), one), QString());
+        QCOMPARE(test::firstDifference(test::withoutTimes(test::snapshotTree(homes())), one),
+                 QString());
         QCOMPARE(restore({}).exitCode, int(ExitDone));
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
     }
 
     void manual_edit_survives_later_deployments()
@@ -204,29 +207,31 @@ private slots:
     {
         const QByteArray without = readFile(planFile()).value();
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree plain = test::withoutTimes(test::treeOf(homes()));
+        const test::Tree plain = test::withoutTimes(test::snapshotTree(homes()));
         m_plan.cluster.secureVault = true;
         QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFile));
         QCOMPARE(apply().exitCode, int(ExitDone));
-        QVERIFY(!test::differenceOf(test::withoutTimes(test::treeOf(homes())), plain).isEmpty());
+        QVERIFY(!test::firstDifference(test::withoutTimes(test::snapshotTree(homes())), plain)
+                     .isEmpty());
         QVERIFY_OK(writeFile(planFile(), without, kPublicFile));
         const CliRun run = apply();
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(homes())), plain), QString());
+        QCOMPARE(test::firstDifference(test::withoutTimes(test::snapshotTree(homes())), plain),
+                 QString());
     }
 
     void damaged_backup_in_one_home_prevents_restoring_any_home()
     {
         QCOMPARE(apply().exitCode, int(ExitDone));
-        const test::Tree before = test::treeOf(homes());
+        const test::Tree before = test::snapshotTree(homes());
         const QString copy =
             backupsOf(u"dashboard"_s).first() + u"/files/repository/conf/carbon.xml"_s;
         QVERIFY_OK(writeFile(copy, {}, kPublicFile));
         const CliRun run = restore({});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains(copy.toUtf8() + ": is damaged"), run.err.constData());
-        QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(homes())),
-                                    test::withoutTimes(before)),
+        QCOMPARE(test::firstDifference(test::withoutTimes(test::snapshotTree(homes())),
+                                       test::withoutTimes(before)),
                  QString());
         QCOMPARE(runVerb({u"restore"_s, home(u"receiver1"_s)}).exitCode, int(ExitDone));
     }
@@ -331,18 +336,18 @@ private slots:
         const CliRun run = apply();
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("another das-setup"), run.err.constData());
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
     }
 
     void running_server_needs_confirmation()
     {
         const test::StandInServer server(home(u"analyzer2"_s));
-        m_stock = test::treeOf(homes());
+        m_stock = test::snapshotTree(homes());
         const CliRun refused = apply();
         QCOMPARE(refused.exitCode, int(ExitUsage));
         QVERIFY2(refused.err.contains("running server") && refused.err.contains("--yes"),
                  refused.err.constData());
-        QCOMPARE(test::differenceOf(test::treeOf(homes()), m_stock), QString());
+        QCOMPARE(test::firstDifference(test::snapshotTree(homes()), m_stock), QString());
         QCOMPARE(runVerb({u"apply"_s, planFile(), u"--yes"_s}).exitCode, int(ExitDone));
         // Nothing is left to write into it, so there is nothing to confirm.
         QCOMPARE(apply().exitCode, int(ExitDone));
@@ -397,7 +402,8 @@ private slots:
                               u"sh"_s, path(u"out"_s), home(u"receiver1"_s)});
         QVERIFY(shell.waitForFinished());
         QVERIFY2(shell.exitCode() == 0, shell.readAll().constData());
-        QCOMPARE(test::differenceOf(test::treeOf(home(u"receiver1"_s)), stockOf(u"receiver1"_s)),
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(u"receiver1"_s)),
+                                       stockOf(u"receiver1"_s)),
                  QString());
     }
 

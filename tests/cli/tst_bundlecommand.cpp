@@ -27,7 +27,7 @@ namespace {
 const QString kProduct = u"wso2das-3.0.0"_s;
 
 /// Every file below `folder`, hidden ones too, with its bytes.
-QMap<QString, QByteArray> treeOf(const QString &folder)
+QMap<QString, QByteArray> snapshotTree(const QString &folder)
 {
     QMap<QString, QByteArray> files;
     QDirIterator iterator(folder, QDir::Files | QDir::Hidden | QDir::System,
@@ -83,7 +83,7 @@ private slots:
                                   u"indexer2.zip"_s,
                                   u"receiver1.zip"_s,
                                   u"receiver2.zip"_s};
-        QCOMPARE(treeOf(path(u"out"_s)).keys(), QStringList{u".das-setup-files"_s} + written);
+        QCOMPARE(snapshotTree(path(u"out"_s)).keys(), QStringList{u".das-setup-files"_s} + written);
         QCOMPARE(run.out.count('\n'), written.size());
     }
 
@@ -91,7 +91,7 @@ private slots:
     {
         const QString first = sample();
         QCOMPARE(runVerb({u"bundle"_s, first, u"--out"_s, path(u"out"_s)}).exitCode, int(ExitDone));
-        const QMap<QString, QByteArray> before = treeOf(path(u"out"_s));
+        const QMap<QString, QByteArray> before = snapshotTree(path(u"out"_s));
         ClusterPlan other = *planFromJson(*readFile(first), first);
         other.cluster.domain = u"second"_s;
         const QString second = saved(other);
@@ -100,7 +100,7 @@ private slots:
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("contains the files of another plan, " + first.toUtf8()),
                  run.err.constData());
-        QCOMPARE(treeOf(path(u"out"_s)), before);
+        QCOMPARE(snapshotTree(path(u"out"_s)), before);
 
         // The same one, in another place.
         const QString moved = path(u"moved.dasplan"_s);
@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(runVerb({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode, int(ExitDone));
         QCOMPARE(runVerb({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode, int(ExitDone));
         QCOMPARE(runVerb({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode, int(ExitDone));
-        QCOMPARE(treeOf(path(u"one"_s)), treeOf(path(u"two"_s)));
+        QCOMPARE(snapshotTree(path(u"one"_s)), snapshotTree(path(u"two"_s)));
     }
 
     void unzipped_bundle_has_no_further_difference()
@@ -145,7 +145,7 @@ private slots:
         const CliRun run = runVerb({u"bundle"_s, sample(), u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY(!(run.out + run.err).contains("-secret"));
-        for (const QByteArray &bytes : treeOf(path(u"out/cluster"_s)))
+        for (const QByteArray &bytes : snapshotTree(path(u"out/cluster"_s)))
             QVERIFY(!bytes.contains("-secret"));
         QProcess list;
         list.start(u"unzip"_s, {u"-Z1"_s, path(u"out/receiver1.zip"_s)});
@@ -244,12 +244,12 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         plan.source = source;
         const QString file = saved(plan);
-        const QMap<QString, QByteArray> before = treeOf(m_folder->path());
+        const QMap<QString, QByteArray> before = snapshotTree(m_folder->path());
         const CliRun run = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, exitCode);
         QVERIFY2(run.err.contains(message), run.err.constData());
         QVERIFY(!QFileInfo::exists(path(u"out"_s)));
-        QCOMPARE(treeOf(m_folder->path()), before);
+        QCOMPARE(snapshotTree(m_folder->path()), before);
     }
 
     void error_names_the_missing_file()

@@ -46,7 +46,7 @@ bool isRecording()
 
 void addFolder(Outputs &outputs, const QString &name, const QString &folder)
 {
-    const test::Tree tree = test::treeOf(folder);
+    const test::Tree tree = test::snapshotTree(folder);
     for (auto file = tree.cbegin(); file != tree.cend(); ++file) {
         const bool isRecord = file.key().endsWith(u".das-setup-files"_s); // hashes of the others
         if (!isRecord && QFileInfo(folder + u'/' + file.key()).isFile())

@@ -319,17 +319,19 @@ private slots:
         setUpByHand();
         import();
         const QString node = u"receiver2"_s;
-        test::Tree expected = test::withoutTimes(test::treeOf(home(node)));
+        test::Tree expected = test::withoutTimes(test::snapshotTree(home(node)));
         for (test::TreeEntry &entry : expected)
             entry.content.replace("Old-Secret", "new &lt;&amp;");
         qputenv(kDatabasePasswordVariable, "new <&");
         bundle(node);
-        for (const test::TreeEntry &entry : test::treeOf(path(node)))
+        for (const test::TreeEntry &entry : test::snapshotTree(path(node)))
             QVERIFY(!entry.content.contains("Own-Secret") && !entry.content.contains("Old-Secret"));
         QVERIFY(!QFile::exists(path(node + u"/repository"_s))); // unzip cannot ruin the home
         const CliRun applied = applyBundle(node);
         QVERIFY2(applied.exitCode == 0, applied.err.constData());
-        QCOMPARE(test::differenceOf(test::withoutTimes(test::treeOf(home(node))), expected), u""_s);
+        QCOMPARE(
+            test::firstDifference(test::withoutTimes(test::snapshotTree(home(node))), expected),
+            u""_s);
     }
 
     void bundle_is_idempotent_and_a_later_bundle_keeps_its_changes()
@@ -366,12 +368,12 @@ private slots:
         qputenv(kDatabasePasswordVariable, "New-Secret");
         bundle(node);
         append(home(node) + kConf + file, "<!-- since -->");
-        const test::Tree before = test::treeOf(home(node));
+        const test::Tree before = test::snapshotTree(home(node));
         const CliRun refused = applyBundle(node);
         QCOMPARE(refused.exitCode, 2);
         QVERIFY2(refused.err.contains(file.toUtf8() + " has changed since"),
                  refused.err.constData());
-        QCOMPARE(test::differenceOf(test::treeOf(home(node)), before), u""_s);
+        QCOMPARE(test::firstDifference(test::snapshotTree(home(node)), before), u""_s);
     }
 
     void snapshot_contains_the_certificate_but_not_the_private_key()

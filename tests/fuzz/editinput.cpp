@@ -59,11 +59,11 @@ std::optional<SourceText> takeFile(FuzzedDataProvider &input, DocumentKind kind)
 Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     const test::CheckedEdit checked = test::checkedEdit(kind, source, op);
-    if (checked.brokenLaw.isEmpty())
+    if (checked.violatedInvariant.isEmpty())
         return checked.edited;
     const QString after = checked.edited ? checked.edited->text().toString() : QString();
     require(false, u"%1\n-- at %2\n-- value %3\n-- before\n%4\n-- after\n%5"_s.arg(
-                       checked.brokenLaw, op.location, op.value, source.text(), after));
+                       checked.violatedInvariant, op.location, op.value, source.text(), after));
     return checked.edited;
 }
 

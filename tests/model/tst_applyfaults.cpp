@@ -71,7 +71,7 @@ private slots:
         if (::unshare(CLONE_NEWNS) != 0 ||
             ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
             !Image(m_folder.filePath(u"try"_s)).isMounted())
-            DAS_SKIP_FORBIDDEN("no right to mount a file");
+            DAS_SKIP_UNPRIVILEGED("no right to mount a file");
     }
 
     void apply_completes_or_rolls_back_with_any_amount_of_free_space()
@@ -203,10 +203,10 @@ private:
         makeTools();
     }
 
-    static Tree tree(const QString &home) { return test::withoutTimes(test::treeOf(home)); }
+    static Tree tree(const QString &home) { return test::withoutTimes(test::snapshotTree(home)); }
     bool isAs(const Tree &expected) const
     {
-        return test::differenceOf(tree(m->home), expected).isEmpty();
+        return test::firstDifference(tree(m->home), expected).isEmpty();
     }
     void forgetBackups() const { QDir(m->home + u"/das-setup-backup"_s).removeRecursively(); }
 
@@ -217,7 +217,7 @@ private:
         const bool saysSo = run.output.contains(u"nothing was changed"_s) ||
                             run.output.contains(u"were restored"_s);
         QVERIFY2(isDone || saysSo, qPrintable(run.output));
-        const QString difference = test::differenceOf(tree(m->home), isDone ? done : before);
+        const QString difference = test::firstDifference(tree(m->home), isDone ? done : before);
         QVERIFY2(difference.isEmpty(), qPrintable(difference + u'\n' + run.output));
     }
 
@@ -235,9 +235,9 @@ private:
             QVERIFY2(process.exitCode() == 0, process.readAll().constData());
         };
         if (expected == m_new)
-            QCOMPARE(test::differenceOf(tree(home), m_new), QString());
+            QCOMPARE(test::firstDifference(tree(home), m_new), QString());
         run(u"rollback.sh"_s);
-        QCOMPARE(test::differenceOf(tree(home), m_old), QString());
+        QCOMPARE(test::firstDifference(tree(home), m_old), QString());
     }
 
     /// Whether the script was ended by `deed` before its command number `point`; `m` is then as it

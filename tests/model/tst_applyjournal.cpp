@@ -55,12 +55,12 @@ private slots:
         Tree expected = first;
         expected[m->config].content = "changed again\n";
         expected[m->launcher] = m_stock[m->launcher];
-        QCOMPARE(test::differenceOf(tree(), expected), QString());
+        QCOMPARE(test::firstDifference(tree(), expected), QString());
         QVERIFY(apply().output.contains(u"is up to date"_s));
         QCOMPARE(rollback().exitCode, 0);
-        QCOMPARE(test::differenceOf(tree(), first), QString());
+        QCOMPARE(test::firstDifference(tree(), first), QString());
         QCOMPARE(rollback().exitCode, 0);
-        QCOMPARE(test::differenceOf(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
         QVERIFY(rollback().output.contains(u"no backup to restore"_s));
     }
 
@@ -75,7 +75,7 @@ private slots:
             const ScriptRun refused = apply();
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.output.contains(path + u" is neither"_s), qPrintable(refused.output));
-            QCOMPARE(test::differenceOf(tree(), before), QString());
+            QCOMPARE(test::firstDifference(tree(), before), QString());
             ScriptHome::put(m->home + u'/' + path, written);
         }
     }
@@ -90,7 +90,7 @@ private slots:
         QVERIFY2(refused.output.contains(m->launcher + u" is damaged"_s) &&
                      refused.output.contains(u"were restored"_s),
                  qPrintable(refused.output));
-        QCOMPARE(test::differenceOf(tree(), before), QString());
+        QCOMPARE(test::firstDifference(tree(), before), QString());
         ScriptHome::put(newestWrite() + u"/list"_s, {});
         QVERIFY(rollback().output.contains(u"its list is empty"_s));
     }
@@ -100,14 +100,14 @@ private slots:
         const QString lock = m->home + u"/das-setup-backup/lock/"_s;
         const QString host = u'@' + QSysInfo::machineHostName();
         ScriptHome::put(lock + QString::number(::getpid()) + host, {});
-        m->giveTo(ScriptHome::kOwner);
+        m->setOwner(ScriptHome::kOwner);
         for (const QString &script : {u"apply.sh"_s, u"rollback.sh"_s}) {
             const ScriptRun refused = run(script);
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.output.contains(u"process %1 on"_s.arg(::getpid())),
                      qPrintable(refused.output));
         }
-        QCOMPARE(test::differenceOf(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
 
         QProcess gone;
         gone.start(u"true"_s, QStringList());
@@ -116,7 +116,7 @@ private slots:
         QVERIFY(gone.waitForFinished());
         QVERIFY(QDir(lock).removeRecursively());
         ScriptHome::put(lock + QString::number(process) + host, {});
-        m->giveTo(ScriptHome::kOwner);
+        m->setOwner(ScriptHome::kOwner);
         QCOMPARE(apply().exitCode, 0);
         QVERIFY(!QFileInfo::exists(lock));
     }
@@ -132,7 +132,7 @@ private slots:
         QCOMPARE(pipe.exitCode(), 0);
         QVERIFY(apply().output.contains(u"is up to date"_s));
         QCOMPARE(rollback().exitCode, 0);
-        QCOMPARE(test::differenceOf(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
     }
 
     void owner_can_roll_back_what_root_applied()
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(apply().exitCode, 0);
         const ScriptRun back = run(u"rollback.sh"_s, {}, asUser(ScriptHome::kOwner));
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
-        QCOMPARE(test::differenceOf(tree(), m_stock), QString());
+        QCOMPARE(test::firstDifference(tree(), m_stock), QString());
         // As earlier versions left it.
         QCOMPARE(apply().exitCode, 0);
         QCOMPARE(::chown(qPrintable(m->home + u"/das-setup-backup"_s), 0, 0), 0);
@@ -183,7 +183,7 @@ private slots:
         QVERIFY2(back.exitCode == 0, qPrintable(back.output));
         Tree expected = m_stock;
         keepFolders(expected); // which it did not note
-        QCOMPARE(test::differenceOf(tree(), expected), QString());
+        QCOMPARE(test::firstDifference(tree(), expected), QString());
     }
 
 private:
@@ -195,7 +195,7 @@ private:
     }
     ScriptRun apply() const { return run(u"apply.sh"_s); }
     ScriptRun rollback() const { return run(u"rollback.sh"_s); }
-    Tree tree() const { return test::withoutTimes(test::treeOf(m->home)); }
+    Tree tree() const { return test::withoutTimes(test::snapshotTree(m->home)); }
 
     void changePlan() const
     {

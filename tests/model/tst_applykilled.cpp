@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::PointFault;
+using test::InjectedFault;
 using test::Tree;
 
 namespace {
@@ -95,7 +95,7 @@ QStringList pathsOf(const QList<HomeChanges> &homes)
 }
 
 /// Runs `work` in a process of its own; true if it was killed.
-bool isKilled(PointFault fault, int point, const std::function<void()> &work)
+bool isKilled(InjectedFault fault, int point, const std::function<void()> &work)
 {
     const pid_t child = ::fork();
     if (child == 0) {
@@ -122,19 +122,19 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>(place + u"/tst_applykilled-XXXXXX"_s);
         makeHomes(m_folder->path());
         for (const QString &home : pathsOf(changes()))
-            m_oldHomes.insert(home, test::treeOf(home));
+            m_oldHomes.insert(home, test::snapshotTree(home));
     }
 
     void cleanup()
     {
-        test::setFaultPoint(PointFault::None, 0);
+        test::setFaultPoint(InjectedFault::None, 0);
         m_oldHomes.clear();
     }
 
     void restore_recovers_from_a_kill_at_any_call_of_apply()
     {
         int point = 1;
-        for (; isKilled(PointFault::Kill, point,
+        for (; isKilled(InjectedFault::Kill, point,
                         [this] { std::ignore = applyToHomes(changes(), {}); });
              point += kStep) {
             const Result<RestoreOutcome> restored =
@@ -151,7 +151,7 @@ private slots:
     void second_apply_completes_after_a_kill_at_any_call()
     {
         int point = 1;
-        for (; isKilled(PointFault::Kill, point,
+        for (; isKilled(InjectedFault::Kill, point,
                         [this] { std::ignore = applyToHomes(changes(), {}); });
              point += kStep) {
             QVERIFY_OK(recoverHomes(pathsOf(changes())));
@@ -174,7 +174,7 @@ private slots:
         const auto restore = [this] {
             std::ignore = restoreHomes(pathsOf(changes()), EditedFiles::Refuse);
         };
-        for (int point = 1; isKilled(PointFault::Kill, point, restore); point += kStep) {
+        for (int point = 1; isKilled(InjectedFault::Kill, point, restore); point += kStep) {
             QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
             QVERIFY2(isOld(), qPrintable(u"killed at call %1: %2"_s.arg(point).arg(m_difference)));
             forgetBackups();
@@ -185,7 +185,7 @@ private slots:
 
     void files_are_synced_before_they_are_renamed()
     {
-        test::setFaultPoint(PointFault::None, 0);
+        test::setFaultPoint(InjectedFault::None, 0);
         QVERIFY_OK(applyToHomes(changes(), {}));
         QCOMPARE(test::renamesAtRisk(), 0);
         QVERIFY_OK(restoreHomes(pathsOf(changes()), EditedFiles::Refuse));
@@ -195,18 +195,18 @@ private slots:
     void failure_at_any_call_restores_all_files_data()
     {
         QTest::addColumn<int>("fault");
-        QTest::newRow("no space left") << int(PointFault::NoSpace);
-        QTest::newRow("input/output error") << int(PointFault::Fail);
+        QTest::newRow("no space left") << int(InjectedFault::NoSpace);
+        QTest::newRow("input/output error") << int(InjectedFault::Fail);
     }
     void failure_at_any_call_restores_all_files()
     {
         QFETCH(const int, fault);
         int failures = 0;
         for (int point = 1;; point += kStep) {
-            test::setFaultPoint(PointFault(fault), point);
+            test::setFaultPoint(InjectedFault(fault), point);
             const Result<QList<AppliedHome>> applied = applyToHomes(changes(), {});
-            const bool isReached = test::callsMade() >= point;
-            test::setFaultPoint(PointFault::None, 0);
+            const bool isReached = test::fileSystemCallCount() >= point;
+            test::setFaultPoint(InjectedFault::None, 0);
             if (!isReached)
                 break;
             if (applied) {
@@ -236,7 +236,7 @@ private:
     bool isOld()
     {
         for (auto home = m_oldHomes.cbegin(); home != m_oldHomes.cend(); ++home) {
-            m_difference = test::differenceOf(test::treeOf(home.key()), *home);
+            m_difference = test::firstDifference(test::snapshotTree(home.key()), *home);
             if (!m_difference.isEmpty())
                 return false;
         }
@@ -258,7 +258,7 @@ private:
             jar.content = "jar";
             expected.insert(u"lib/ext/driver.jar"_s, jar);
             m_difference =
-                test::differenceOf(test::withoutTimes(test::treeOf(home.home)), expected);
+                test::firstDifference(test::withoutTimes(test::snapshotTree(home.home)), expected);
             if (!m_difference.isEmpty())
                 return false;
         }

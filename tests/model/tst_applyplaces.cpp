@@ -38,7 +38,7 @@ private slots:
         // Mounts of this process only.
         if (::unshare(CLONE_NEWNS) != 0 ||
             ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
-            DAS_SKIP_FORBIDDEN("no right to mount");
+            DAS_SKIP_UNPRIVILEGED("no right to mount");
     }
 
     void init()
@@ -71,7 +71,7 @@ private slots:
         QVERIFY_ERROR(applied, u"No space left"_s);
         QVERIFY2(applied.error().text().contains(path(u"mounted/home"_s)),
                  qPrintable(applied.error().text()));
-        QCOMPARE(test::differenceOf(snapshot(), before), QString());
+        QCOMPARE(test::firstDifference(snapshot(), before), QString());
         QCOMPARE(interruptedHomes({path(u"mounted/home"_s), path(u"home"_s)}).value(),
                  QStringList());
     }
@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(::mount("none", mounted.constData(), nullptr, MS_REMOUNT | MS_RDONLY, nullptr), 0);
         const test::Tree before = snapshot();
         QVERIFY_ERROR(applyToHomes(changes(u"mounted/home"_s), {}), u"Read-only file system"_s);
-        QCOMPARE(test::differenceOf(snapshot(), before), QString());
+        QCOMPARE(test::firstDifference(snapshot(), before), QString());
     }
 
     void a_home_on_another_file_system_is_written_and_restored()
@@ -100,7 +100,7 @@ private slots:
             QCOMPARE(file.readAll(), qUncompress(home.files.first().compressed));
         }
         QVERIFY_OK(restoreHomes({homes[0].home, homes[1].home}, EditedFiles::Refuse));
-        QCOMPARE(test::differenceOf(snapshot(), before), QString());
+        QCOMPARE(test::firstDifference(snapshot(), before), QString());
     }
 
     void home_subfolder_on_another_file_system_is_written_and_restored()
@@ -115,14 +115,14 @@ private slots:
         const test::Tree before = snapshot();
         QVERIFY_OK(applyToHomes(changes(u"other"_s), {}));
         QVERIFY_OK(restoreHomes({path(u"other"_s), path(u"home"_s)}, EditedFiles::Refuse));
-        QCOMPARE(test::differenceOf(snapshot(), before), QString());
+        QCOMPARE(test::firstDifference(snapshot(), before), QString());
         ::umount(inside.constData());
     }
 
 private:
     QString path(const QString &name) const { return m_folder->filePath(name); }
     static QByteArray stock() { return QByteArray(60'000, 's'); }
-    test::Tree snapshot() const { return test::treeOf(m_folder->path()); }
+    test::Tree snapshot() const { return test::snapshotTree(m_folder->path()); }
 
     void mountMemory(const char *options) const
     {

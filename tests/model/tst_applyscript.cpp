@@ -231,7 +231,7 @@ private slots:
         const QString file =
             isHome ? m->home + path.mid(4) : m->bundle + path.mid(QStringView(u"bundle").size());
         ScriptHome::put(file, bytes);
-        m->giveTo(ScriptHome::kOwner);
+        m->setOwner(ScriptHome::kOwner);
         const QStringList before = snapshot(m->home);
         const ScriptRun refused = apply();
         QCOMPARE(refused.exitCode, 2);

@@ -155,7 +155,7 @@ private slots:
         QFETCH(const QStringList, command);
         const QString program = test::findProgram(command.first());
         if (program.isEmpty())
-            DAS_SKIP_HERE("the balancer is not installed");
+            DAS_SKIP_MISSING_DEPENDENCY("the balancer is not installed");
         const QTemporaryDir folder;
         const QString name = folder.filePath(u"das.example.com"_s);
         DAS_NEEDS_PROGRAM("openssl");

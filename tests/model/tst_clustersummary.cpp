@@ -112,7 +112,7 @@ private:
 
     QList<NodeVerdict> judge(const test::LogCluster &cluster) const
     {
-        return judgeCluster(*profileById(m_plan.product), m_plan, cluster.evidence());
+        return judgeCluster(*profileById(m_plan.product), m_plan, cluster.parsedLogs());
     }
 
     ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);

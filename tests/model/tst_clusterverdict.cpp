@@ -32,7 +32,7 @@ ClusterPlan sevenNodes()
 
 QList<NodeVerdict> verdictsOf(const ClusterPlan &plan, const LogCluster &cluster)
 {
-    return judgeCluster(*profileById(plan.product), plan, cluster.evidence());
+    return judgeCluster(*profileById(plan.product), plan, cluster.parsedLogs());
 }
 
 NodeVerdict verdictOf(const QList<NodeVerdict> &verdicts, const QString &node)
@@ -87,7 +87,7 @@ private slots:
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
         cluster.startAll();
-        QList<Result<LogFacts>> logs = cluster.evidence();
+        QList<Result<LogFacts>> logs = cluster.parsedLogs();
         logs.last()->groupLeader.value = plan.nodes[1].ip + u":4000"_s;
         QCOMPARE(issuesOf(judgeCluster(*profileById(plan.product), plan, logs)), QStringList());
     }
@@ -307,14 +307,14 @@ private slots:
         const ClusterPlan plan = sevenNodes();
         LogCluster cluster(plan);
         cluster.startAll();
-        QList<Result<LogFacts>> nodes = cluster.evidence();
+        QList<Result<LogFacts>> nodes = cluster.parsedLogs();
         nodes[6] = fail(u"no log"_s); // the last logs no join, but is in all other logs
         QList<NodeVerdict> verdicts = judgeCluster(*profileById(plan.product), plan, nodes);
         QCOMPARE(issuesOf(verdicts), QStringList{plan.nodes[6].id + u" log.missing"_s});
         QCOMPARE(verdicts[6].missing, QStringList());
         QVERIFY(!verdicts[6].isFine());
 
-        nodes = cluster.evidence();
+        nodes = cluster.parsedLogs();
         nodes[0] = fail(u"no log"_s); // the first is in no other log
         verdicts = judgeCluster(*profileById(plan.product), plan, nodes);
         QCOMPARE(verdicts[0].missing.size(), 6);
@@ -347,9 +347,9 @@ private:
             cluster.replace(u"indexer1"_s, cluster.log(u"indexer1"_s), "not a log\n");
         });
         row("no log at all", {u"indexer1 log.missing"_s},
-            [](LogCluster &cluster) { cluster.forget(u"indexer1"_s); });
+            [](LogCluster &cluster) { cluster.removeLog(u"indexer1"_s); });
         row("no log of the first", {u"receiver1 log.missing"_s, u"receiver2 member.unproved"_s},
-            [](LogCluster &cluster) { cluster.forget(u"receiver1"_s); });
+            [](LogCluster &cluster) { cluster.removeLog(u"receiver1"_s); });
         row("begins after the start", {u"indexer1 log.cut"_s}, [](LogCluster &cluster) {
             cluster.replace(u"indexer1"_s, "Starting WSO2 Carbon", "x");
         });

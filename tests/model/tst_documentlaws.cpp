@@ -74,8 +74,8 @@ Result<SourceText> checkedEdit(DocumentKind kind, const SourceText &source, Edit
         return fail(u"the present value is set again: "_s + op.location);
     op.value = kNewValue;
     const test::CheckedEdit checked = test::checkedEdit(kind, source, op);
-    if (!checked.brokenLaw.isEmpty())
-        return fail(checked.brokenLaw + u": "_s + op.location);
+    if (!checked.violatedInvariant.isEmpty())
+        return fail(checked.violatedInvariant + u": "_s + op.location);
     return checked.edited;
 }
 

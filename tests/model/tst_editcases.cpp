@@ -62,7 +62,7 @@ private slots:
             if (!source)
                 return;
             const test::CheckedEdit checked = test::checkedEdit(read->kind, *source, op);
-            QCOMPARE(checked.brokenLaw, QString());
+            QCOMPARE(checked.violatedInvariant, QString());
             source = checked.edited;
         }
     }

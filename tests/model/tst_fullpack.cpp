@@ -155,7 +155,7 @@ private slots:
             const test::ZipDifference difference = test::compareZips(zip, full);
             QCOMPARE(difference.differing, changed);
             QCOMPARE(difference.added, added);
-            QVERIFY(added.filter(kDriver).size() == 1 && difference.isRestSame);
+            QVERIFY(added.filter(kDriver).size() == 1 && difference.hasSameOrderAndComment);
             QVERIFY(unzipped({u"-t"_s, full}).contains("No errors detected"));
         }
     }
@@ -186,7 +186,7 @@ private slots:
         QVERIFY(test::makePackZip(zip, {u"--zip64"_s}));
         QVERIFY_OK(write(zip));
         const test::ZipDifference difference = test::compareZips(zip, out() + u"/receiver1.zip"_s);
-        QVERIFY(difference.isRestSame);
+        QVERIFY(difference.hasSameOrderAndComment);
         QCOMPARE(difference.differing.size() + difference.added.size(),
                  changesOf(zip).first().files.size() + 6);
         QVERIFY(unzipped({u"-p"_s, out() + u"/receiver1.zip"_s, kTop + u"long.bin"_s}) ==
@@ -344,7 +344,7 @@ private slots:
         const QByteArray place = QFile::encodeName(m_folder->filePath(u"a"_s));
         QVERIFY(QDir(m_folder->path()).mkdir(u"a"_s));
         if (::mount("tmpfs", place.constData(), "tmpfs", 0, "size=8m") != 0)
-            DAS_SKIP_FORBIDDEN("only root can mount a small disk");
+            DAS_SKIP_UNPRIVILEGED("only root can mount a small disk");
         const auto unmount = qScopeGuard([&] { ::umount(place.constData()); });
         int begun = 0;
         const Result<WrittenExport> written = write(m_long, [&begun](int) { return ++begun > 0; });

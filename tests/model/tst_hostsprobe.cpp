@@ -62,7 +62,7 @@ private slots:
     {
         if (m_network.enter())
             return;
-        DAS_SKIP_FORBIDDEN("no right to make namespaces");
+        DAS_SKIP_UNPRIVILEGED("no right to make namespaces");
     }
 
     void init()
@@ -130,7 +130,7 @@ private slots:
         const QList<ProbeTask> tasks = tasksOf(plan);
         QCOMPARE(tasks.size(), 1);
         QCOMPARE(tasks.first().target, name);
-        const QList<ProbeReport> reports = test::reportsOf(tasks.first());
+        const QList<ProbeReport> reports = test::runProbeTask(tasks.first());
         QStringList found;
         for (const ProbeReport &report : reports)
             found.append(probeStatusName(report.status));
@@ -189,7 +189,8 @@ private slots:
 
     void free_ports_pass()
     {
-        const QList<ProbeReport> reports = test::reportsOf(portsTask(nodeAt(u"127.0.0.1"_s, {})));
+        const QList<ProbeReport> reports =
+            test::runProbeTask(portsTask(nodeAt(u"127.0.0.1"_s, {})));
         QVERIFY2(reports.first().status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
     }
 
@@ -227,7 +228,7 @@ private slots:
         QVERIFY(server.listen(QHostAddress(address), quint16(port)));
         NodePlan node = nodeAt(u"127.0.0.1"_s, {});
         node.portOffset = offset;
-        const QList<ProbeReport> reports = test::reportsOf(portsTask(node));
+        const QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
         QCOMPARE(reports.size(), 1);
         QVERIFY2(reports.first().status == status, qPrintable(test::textOf(reports)));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(reports.first().summary));
@@ -260,12 +261,12 @@ private slots:
         NodePlan node = nodeAt(u"127.0.0.1"_s, {});
         node.home = home.path();
         std::optional<test::StandInServer> own(home.path());
-        QList<ProbeReport> reports = test::reportsOf(portsTask(node));
+        QList<ProbeReport> reports = test::runProbeTask(portsTask(node));
         QVERIFY2(reports.first().status == ProbeStatus::Warned, qPrintable(test::textOf(reports)));
         QVERIFY2(reports.first().summary.contains(u"node1 is already running"_s),
                  qPrintable(test::textOf(reports)));
         own.reset(); // its file stays behind
-        reports = test::reportsOf(portsTask(node));
+        reports = test::runProbeTask(portsTask(node));
         QCOMPARE(reports.first().status, ProbeStatus::Failed);
     }
 

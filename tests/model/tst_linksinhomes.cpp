@@ -47,7 +47,7 @@ private slots:
         }
         QFile::remove(place);
         QVERIFY(QFile::link(m->folder.filePath(target), place));
-        m->giveTo(ScriptHome::kOwner);
+        m->setOwner(ScriptHome::kOwner);
         QCOMPARE(::chmod(qPrintable(roots), 0700), 0);
         m_before = outside();
     }
@@ -89,8 +89,8 @@ private slots:
     }
 
 private:
-    test::Tree outside() const { return test::treeOf(m->folder.filePath(u"outside"_s)); }
-    bool isUntouched() const { return test::differenceOf(outside(), m_before).isEmpty(); }
+    test::Tree outside() const { return test::snapshotTree(m->folder.filePath(u"outside"_s)); }
+    bool isUntouched() const { return test::firstDifference(outside(), m_before).isEmpty(); }
 
     std::unique_ptr<ScriptHome> m;
     test::Tree m_before;

@@ -180,7 +180,7 @@ QStringList valuesOf(ClusterPlan plan)
 }
 
 /// What only one of them has.
-QString differenceOf(const QStringList &written, const QStringList &read)
+QString firstDifference(const QStringList &written, const QStringList &read)
 {
     QStringList lines;
     for (const QString &value : written)
@@ -289,7 +289,7 @@ private slots:
         const Homes homes(plan, QString::fromLatin1(shapes()[shape].name));
         const Result<ImportedCluster> imported = importHomes(homes.opened);
         QVERIFY_OK(imported);
-        const QString difference = differenceOf(valuesOf(plan), valuesOf(imported->plan));
+        const QString difference = firstDifference(valuesOf(plan), valuesOf(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (std::size_t i = 0; i < homes.opened.homes.size(); ++i) {
             const Result<NodeChanges> changes = computeChanges(
@@ -339,7 +339,7 @@ private slots:
         }
         const Result<ImportedCluster> imported = importHomes(opened);
         QVERIFY_OK(imported);
-        const QString difference = differenceOf(toldBy(plan), toldBy(imported->plan));
+        const QString difference = firstDifference(toldBy(plan), toldBy(imported->plan));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         for (qsizetype i = 0; i < written.size(); ++i) {
             const NodePlan &node = imported->plan.nodes[i];

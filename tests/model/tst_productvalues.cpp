@@ -404,7 +404,7 @@ void TestProductValues::changes_satisfy_the_invariants_and_are_idempotent()
 
 void TestProductValues::checkFile(const FileChange &file)
 {
-    QVERIFY2(parses(file.path, file.after), qPrintable(file.path));
+    QVERIFY2(checkSyntax(file.path, file.after), qPrintable(file.path));
     const QString wrong = file.isNew || file.isBinary ? QString() : complaint(file);
     QVERIFY2(wrong.isEmpty(), qPrintable(file.path + u": "_s + wrong));
 

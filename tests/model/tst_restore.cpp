@@ -42,10 +42,10 @@ private slots:
         write("two\n", false);
 
         QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
-        QCOMPARE(test::differenceOf(tree(), one), QString());
+        QCOMPARE(test::firstDifference(tree(), one), QString());
         QCOMPARE(filesToRestore(lastSets().first()).value().size(), 2);
         QVERIFY_OK(undoDeployment(lastSets(), EditedFiles::Refuse));
-        QCOMPARE(test::differenceOf(tree(), stock), QString()); // with modes, owners and times
+        QCOMPARE(test::firstDifference(tree(), stock), QString()); // with modes, owners and times
         QVERIFY(lastSets().isEmpty());
     }
 
@@ -92,7 +92,7 @@ private slots:
         const BackupSet set = backupSets(homes().last()).value().first();
         put(set.saved(set.files.first()), "damaged\n");
         QVERIFY_ERROR(undoDeployment(lastSets(), EditedFiles::Refuse), u"is damaged"_s);
-        QCOMPARE(test::differenceOf(tree(), one), QString());
+        QCOMPARE(test::firstDifference(tree(), one), QString());
         QCOMPARE(interruptedHomes(homes()).value(), QStringList());
     }
 
@@ -123,7 +123,7 @@ private:
 
     QStringList homes() const { return {m_folder->filePath(u"a"_s), m_folder->filePath(u"b"_s)}; }
     QList<BackupSet> lastSets() const { return lastDeployment(homes()).value().sets; }
-    test::Tree tree() const { return test::treeOf(m_folder->path()); }
+    test::Tree tree() const { return test::snapshotTree(m_folder->path()); }
 
     static void put(const QString &path, const QByteArray &bytes)
     {

@@ -22,7 +22,7 @@ constexpr int kDeploying = 600'000; ///< ms, on a busy machine
 class FirstHour : public QObject {
     Q_OBJECT
 
-    test::Typist m_typist;
+    test::KeyboardUser m_typist;
     bool m_hasFailed = false;
 
     test::WizardDriver &driver() { return m_typist.person().driver(); }
@@ -34,7 +34,7 @@ private slots:
     void cleanup()
     {
         m_hasFailed = QTest::currentTestFailed();
-        driver().shot(u"firsthour-"_s + QLatin1StringView(QTest::currentTestFunction()));
+        driver().saveScreenshot(u"firsthour-"_s + QLatin1StringView(QTest::currentTestFunction()));
     }
 
     void plan_needs_only_four_typed_values()
@@ -43,28 +43,30 @@ private slots:
         m_typist.enter(qEnvironmentVariable("DAS_PACK"));
         m_typist.person().press(Qt::Key_M, Qt::AltModifier);
         QTRY_COMPARE(driver().session().plan().nodes.size(), 2);
-        m_typist.goOnTo(u"databases"_s);
+        m_typist.continueTo(u"databases"_s);
         m_typist.enter(qEnvironmentVariable("DAS_DATABASE_HOST"));
         m_typist.tabTo(u"mysqlPasswordEdit"_s);
         m_typist.enter(qEnvironmentVariable("DAS_DATABASE_PASSWORD"));
         m_typist.person().click(u"downloadJarsButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!driver().session().plan().connection().driverJar.isEmpty(),
                                  kDeploying);
-        m_typist.goOnTo(u"nodes"_s);
+        m_typist.continueTo(u"nodes"_s);
         m_typist.paste(qEnvironmentVariable("DAS_ADDRESSES"));
         m_typist.person().press(Qt::Key_Return);
-        m_typist.goOnTo(u"deployment-synchronizer"_s);
+        m_typist.continueTo(u"deployment-synchronizer"_s);
         m_typist.person().press(Qt::Key_O, Qt::AltModifier); // "None"
-        m_typist.goOnTo(u"write"_s);
-        QCOMPARE(m_typist.typed(), kMaxTyped);
+        m_typist.continueTo(u"write"_s);
+        QCOMPARE(m_typist.enteredValueCount(), kMaxTyped);
     }
 
     void empty_hosts_are_ready()
     {
         m_typist.person().click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 unknown host keys"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         m_typist.person().click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"2 nodes are ready"_s,
+                                  test::kBackgroundWorkTimeoutMs);
     }
 
     void both_nodes_are_deployed_and_join_the_cluster()
@@ -78,11 +80,11 @@ private slots:
 
     void fetched_logs_confirm_that_both_nodes_joined()
     {
-        m_typist.goOnTo(u"verify"_s);
+        m_typist.continueTo(u"verify"_s);
         const auto *detail = driver().find<ElidedLabel>(u"verifyDetail"_s);
         // It also tells of Spark, which this pack lacks.
         QTRY_VERIFY_WITH_TIMEOUT(detail->text().startsWith(u"All 2 nodes have joined"_s),
-                                 test::kComputing);
+                                 test::kBackgroundWorkTimeoutMs);
     }
 };
 

@@ -133,7 +133,7 @@ private slots:
         QVERIFY2(checked.exitCode == 0, checked.output.constData());
         QVERIFY(checked.output.contains("+++ b/receiver1/repository/conf/carbon.xml"));
         QVERIFY(showsNoPassword(checked.output));
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
     void refused_pack_leaves_every_host_unchanged()
@@ -141,22 +141,22 @@ private slots:
         const QString edited = m_plan.nodes[1].home + u"/repository/conf/carbon.xml"_s;
         const QByteArray stock = readFile(edited).value();
         QVERIFY_OK(writeFile(edited, stock + "\n", kPublicFile));
-        m_cluster.giveToServers(edited);
+        m_cluster.chownToServerUser(edited);
         const PlaybookRun refused =
             run(u"ansible-playbook"_s, {u"--limit"_s, u"receiver1,receiver2"_s, u"site.yml"_s});
         QVERIFY(refused.exitCode != 0);
         QVERIFY2(refused.output.contains("fatal: [receiver2]: FAILED!") &&
                      refused.output.contains("carbon.xml is neither the original file"),
                  refused.output.constData());
-        QCOMPARE(test::differenceOf(m_cluster.homeOf(m_plan.nodes[0]),
-                                    m_cluster.before[m_plan.nodes[0].id]),
+        QCOMPARE(test::firstDifference(m_cluster.snapshotHome(m_plan.nodes[0]),
+                                       m_cluster.before[m_plan.nodes[0].id]),
                  QString());
         QCOMPARE(m_cluster.java.running(), 0);
         QVERIFY(QFile::remove(edited));
         m_cluster.before.insert(m_plan.nodes[1].id, {});
         QVERIFY_OK(writeFile(edited, stock, kPublicFile));
-        m_cluster.giveToServers(edited);
-        m_cluster.before.insert(m_plan.nodes[1].id, m_cluster.homeOf(m_plan.nodes[1]));
+        m_cluster.chownToServerUser(edited);
+        m_cluster.before.insert(m_plan.nodes[1].id, m_cluster.snapshotHome(m_plan.nodes[1]));
     }
 
     void unwritable_host_leaves_every_host_unchanged()
@@ -169,7 +169,7 @@ private slots:
         QVERIFY(refused.exitCode != 0);
         QVERIFY2(refused.output.contains("Nothing was changed on the others"),
                  refused.output.constData());
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.running(), 0);
     }
 
@@ -196,8 +196,9 @@ private slots:
         QCOMPARE(m_cluster.java.running(), 0);
         for (const NodePlan &node : m_plan.nodes) {
             if (node.id != u"receiver2"_s)
-                QCOMPARE(test::differenceOf(m_cluster.homeOf(node), m_cluster.before[node.id]),
-                         QString());
+                QCOMPARE(
+                    test::firstDifference(m_cluster.snapshotHome(node), m_cluster.before[node.id]),
+                    QString());
         }
         // Back again; the next run brings all to the same state.
         const auto again = m_cluster.servers.emplace(m_cluster.servers.erase(dying));
@@ -254,7 +255,7 @@ private slots:
         QVERIFY(refused.exitCode != 0);
         QVERIFY2(refused.output.contains("registry.xml was edited since"),
                  refused.output.constData());
-        QVERIFY(m_cluster.homeOf(m_plan.nodes[0]) != m_cluster.before[m_plan.nodes[0].id]);
+        QVERIFY(m_cluster.snapshotHome(m_plan.nodes[0]) != m_cluster.before[m_plan.nodes[0].id]);
         QCOMPARE(m_cluster.java.running(), m_plan.nodes.size());
         QVERIFY_OK(writeFile(edited, configured, kPublicFile));
     }
@@ -263,7 +264,7 @@ private slots:
     {
         const PlaybookRun back = run(u"ansible-playbook"_s, {u"rollback.yml"_s});
         QVERIFY2(back.exitCode == 0, back.output.constData());
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.running(), 0);
     }
 };

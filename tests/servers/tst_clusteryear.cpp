@@ -89,7 +89,7 @@ class TestClusterYear : public QObject {
         QDir().mkpath(QFileInfo(home).path());
         QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, other.filePath(u"homes/receiver1"_s), home}),
                  0);
-        test::SshCluster::giveToServers(home);
+        test::SshCluster::chownToServerUser(home);
     }
 
 private slots:
@@ -100,7 +100,7 @@ private slots:
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
-            DAS_SKIP_FORBIDDEN("no network of its own may be made here");
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_network.setHosts("127.0.0.1 localhost\n");
         m_cluster.owner.clear();
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s,
@@ -193,7 +193,8 @@ private slots:
         const QJsonObject found{{u"memory"_s, QJsonDocument::fromJson(memory).object()}};
         QCOMPARE(nodeSurvey({}, found).left.size(), 2); // --back tells of them
         for (const NodePlan &stopped : {old, gone})
-            QCOMPARE(test::differenceOf(m_cluster.homeOf(stopped), m_cluster.before[stopped.id]),
+            QCOMPARE(test::firstDifference(m_cluster.snapshotHome(stopped),
+                                           m_cluster.before[stopped.id]),
                      QString());
     }
 
@@ -201,7 +202,7 @@ private slots:
     void server_starts_again_after_its_host_reboots()
     {
         const NodePlan &node = *m_plan.node(u"indexer1"_s);
-        const int pid = test::StandInJava::processOf(node.home);
+        const int pid = test::StandInJava::serverProcessId(node.home);
         QCOMPARE(::kill(pid, SIGKILL), 0);
         QVERIFY(QFile::remove(m_cluster.java.home() + u"/members/%1"_s.arg(pid)));
         QProcess boot;
@@ -260,7 +261,7 @@ private slots:
         QVERIFY2(back.out.contains("copy  does not change"), back.out.constData());
         QVERIFY2(done.exitCode == ExitDone, (done.out + done.err).constData());
         QCOMPARE(news(), u"+copy"_s);
-        QCOMPARE(::kill(test::StandInJava::processOf(copy.home), SIGTERM), 0);
+        QCOMPARE(::kill(test::StandInJava::serverProcessId(copy.home), SIGTERM), 0);
         QTRY_COMPARE(m_cluster.java.running(), m_plan.nodes.size());
     }
 

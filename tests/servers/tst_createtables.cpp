@@ -191,7 +191,7 @@ private slots:
     void postgresql_tables_are_created_once_or_not_at_all()
     {
         if (!test::PostgresProcess::isInstalled())
-            DAS_SKIP_HERE("PostgreSQL is not installed");
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
         QVERIFY2(m_postgres.start({}), m_postgres.output().constData());
         QVERIFY(!m_postgres.run({u"CREATE ROLE das LOGIN CREATEDB PASSWORD 'pa\"ss''w\\örd'"_s})
                      .isEmpty());

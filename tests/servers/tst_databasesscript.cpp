@@ -69,7 +69,7 @@ private slots:
     void script_creates_postgresql_databases_and_tables()
     {
         if (!test::PostgresProcess::isInstalled())
-            DAS_SKIP_HERE("PostgreSQL is not installed");
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
         test::PostgresProcess server;
         QVERIFY2(server.start({}), server.output().constData());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
@@ -86,7 +86,7 @@ private slots:
     void script_creates_schemas_on_the_server_named_in_the_url()
     {
         if (!test::PostgresProcess::isInstalled())
-            DAS_SKIP_HERE("PostgreSQL is not installed");
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
         test::PostgresProcess server;
         QVERIFY2(server.start({}), server.output().constData());
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);

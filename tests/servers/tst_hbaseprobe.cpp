@@ -56,7 +56,7 @@ private slots:
 
     void healthy_hbase_passes()
     {
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QVERIFY2(troubleIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
         const ProbeReport master = test::reportOf(reports, u"master"_s);
         QCOMPARE(master.facts.value(u"activeMaster"_s), planned(m_master.port()));
@@ -69,19 +69,19 @@ private slots:
     void one_responding_quorum_member_is_enough()
     {
         const QList<ProbeReport> reports =
-            test::reportsOf(task({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
+            test::runProbeTask(task({u"127.0.0.2"_s, u"127.0.0.3"_s, u"127.0.0.1"_s}));
         QVERIFY2(troubleIn(reports).isEmpty(), qPrintable(test::textOf(reports)));
     }
 
     void missing_hbase_is_distinguished_from_another_parent_znode()
     {
         cleanup();
-        QList<ProbeReport> reports = test::reportsOf(task());
+        QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"znodes:failed version:skipped names:skipped master:skipped "
                                      "region-servers:skipped"_s);
         QVERIFY(reports.first().summary.contains(u"/hbase is missing in ZooKeeper"_s));
         QVERIFY(write(u"/hbase-unsecure/master"_s, "PBUF"));
-        reports = test::reportsOf(task());
+        reports = test::runProbeTask(task());
         test::removeZnode(m_zooKeeperPort, u"/hbase-unsecure"_s);
         QVERIFY2(reports.first().summary.contains(
                      u"HBase uses /hbase-unsecure in ZooKeeper, but DAS expects /hbase"_s),
@@ -103,7 +103,7 @@ private slots:
         if (!isGone)
             QVERIFY(write(path, test::masterData("hbase-slave", m_secondServer.port(),
                                                  test::kStartCode - 1)));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
         const ProbeReport report = test::reportOf(reports, u"region-servers"_s);
         QVERIFY2(report.summary.contains(u"its catalog is not available"_s),
@@ -132,13 +132,13 @@ private slots:
         QFETCH(const QString, words);
         const FaultServer server(fault, answer);
         QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", server.port())));
-        QList<ProbeReport> reports = test::reportsOf(task(), 2s);
+        QList<ProbeReport> reports = test::runProbeTask(task(), 2s);
         QCOMPARE(troubleIn(reports), u"master:failed"_s);
         QVERIFY2(test::reportOf(reports, u"master"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
         QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", m_master.port())));
         QVERIFY(write(regionServer(server.port()), test::regionServerData("1.1.2")));
-        reports = test::reportsOf(task(), 2s);
+        reports = test::runProbeTask(task(), 2s);
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
         QVERIFY2(test::reportOf(reports, u"region-servers"_s).summary.contains(words),
                  qPrintable(test::textOf(reports)));
@@ -147,7 +147,7 @@ private slots:
     void no_active_master_is_the_only_failure()
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/master"_s));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"no active master"_s));
     }
@@ -155,7 +155,7 @@ private slots:
     void refusing_master_is_the_only_failure()
     {
         QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", test::freePort())));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"master:failed"_s);
         QVERIFY(test::reportOf(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
@@ -163,7 +163,7 @@ private slots:
     void master_other_than_the_planned_one_gives_a_hint()
     {
         QVERIFY(write(u"/hbase/master"_s, test::masterData("hbase-master", m_firstServer.port())));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), QString());
         QVERIFY(test::reportOf(reports, u"master"_s)
                     .hint.contains(u"The plan has "_s + planned(m_master.port())));
@@ -173,7 +173,7 @@ private slots:
     {
         const int port = test::freePort();
         QVERIFY(write(regionServer(port), test::regionServerData("1.1.2")));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s)
                     .summary.contains(u"hbase-slave:%1 refuses"_s.arg(port)));
@@ -182,7 +182,7 @@ private slots:
     void no_region_server_is_the_only_failure()
     {
         QVERIFY(test::removeZnode(m_zooKeeperPort, u"/hbase/rs"_s));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"version:skipped region-servers:failed"_s);
         QVERIFY(test::reportOf(reports, u"region-servers"_s).hint.contains(u"safe mode"_s));
     }
@@ -191,7 +191,7 @@ private slots:
     {
         QVERIFY(write(u"/hbase/rs/hbase-new.invalid,16020,1450000000000"_s,
                       test::regionServerData("1.1.2")));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QCOMPARE(troubleIn(reports), u"names:failed master:skipped region-servers:skipped"_s);
         QVERIFY(test::reportOf(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
     }
@@ -201,7 +201,7 @@ private slots:
         QVERIFY(write(u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstServer.port()),
                       test::regionServerData("1.1.2")));
         const QList<ProbeReport> reports =
-            test::reportsOf(task({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
+            test::runProbeTask(task({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
         QVERIFY2(test::reportOf(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
                  qPrintable(test::textOf(reports)));
         QCOMPARE(test::reportOf(reports, u"names"_s).status, ProbeStatus::Warned);
@@ -221,14 +221,14 @@ private slots:
         QFETCH(const QByteArray, version);
         for (const int port : {m_firstServer.port(), m_secondServer.port()})
             QVERIFY(write(regionServer(port), test::regionServerData(version)));
-        QTEST(troubleIn(test::reportsOf(task())), "expected");
+        QTEST(troubleIn(test::runProbeTask(task())), "expected");
     }
 
     void znodes_from_before_protobuf_are_too_old()
     {
         QVERIFY(write(u"/hbase/master"_s,
                       test::znodeData(QByteArray("\0\0", 2) + "hbase-master,60000,1450000000")));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QVERIFY(troubleIn(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"older than 0.96"_s));
     }
@@ -236,7 +236,7 @@ private slots:
     void corrupt_master_znode_is_reported()
     {
         QVERIFY(write(u"/hbase/master"_s, QByteArray(500'000, '\xfe')));
-        const QList<ProbeReport> reports = test::reportsOf(task());
+        const QList<ProbeReport> reports = test::runProbeTask(task());
         QVERIFY(troubleIn(reports).startsWith(u"znodes:failed version:skipped"_s));
         QVERIFY(reports.first().summary.contains(u"/hbase/master"_s));
     }
@@ -252,7 +252,7 @@ private slots:
         const FaultServer server(fault);
         QElapsedTimer clock;
         clock.start();
-        const QList<ProbeReport> reports = test::reportsOf(taskAt(server.port()), 600ms);
+        const QList<ProbeReport> reports = test::runProbeTask(taskAt(server.port()), 600ms);
         QCOMPARE_LT(clock.elapsed(), 600 + 1000);
         QVERIFY(troubleIn(reports).startsWith(u"znodes:skipped version:skipped"_s));
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));

@@ -88,7 +88,7 @@ private slots:
     void active_namenode_passes()
     {
         const FakeNameNode server({});
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(server.port()));
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(server.port()));
         QCOMPARE(reports.size(), 6);
         for (const ProbeReport &report : reports.first(5))
             QVERIFY2(report.status == ProbeStatus::Passed, qPrintable(test::textOf(reports)));
@@ -126,7 +126,7 @@ private slots:
                                      << ProbeStatus::Failed << u"version 4 of Hadoop's IPC"_s;
         QTest::newRow("other server") << Setup{.state = State::OtherServer} << u"server"_s
                                       << ProbeStatus::Failed << u"but not a NameNode"_s;
-        QTest::newRow("mute web server") << Setup{.state = State::Mute} << u"server"_s
+        QTest::newRow("mute web server") << Setup{.state = State::HttpServer} << u"server"_s
                                          << ProbeStatus::Failed << u"it responds with HTTP"_s;
         QTest::newRow("safe mode") << Setup{.isInSafeMode = true} << u"safe-mode"_s
                                    << ProbeStatus::Warned << u"in safe mode"_s;
@@ -145,8 +145,8 @@ private slots:
         QTest::newRow("a root of somebody else")
             << Setup{.hasDataFolder = false, .mode = 0755} << u"writing"_s << ProbeStatus::Warned
             << u"Only das can write to /,"_s;
-        QTest::newRow("version is a secret")
-            << Setup{.tellsVersion = false} << u"server"_s << ProbeStatus::Passed << u"superuser"_s;
+        QTest::newRow("version is a secret") << Setup{.allowsVersionRequest = false} << u"server"_s
+                                             << ProbeStatus::Passed << u"superuser"_s;
     }
     void each_problem_affects_only_its_own_check()
     {
@@ -154,7 +154,7 @@ private slots:
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         const FakeNameNode server(setup);
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(server.port()), 1s);
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(server.port()), 1s);
         QCOMPARE(reports.size(), 6);
         bool isBefore = true;
         for (const ProbeReport &report : reports) {
@@ -186,7 +186,7 @@ private slots:
     void name_without_a_port_hints_at_an_ha_nameservice()
     {
         const QList<ProbeReport> reports =
-            test::reportsOf(tasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
+            test::runProbeTask(tasksFor(u"hdfs://mycluster.invalid"_s).first(), 3s);
         QVERIFY2(reports.first().hint.contains(u"HA nameservice"_s),
                  qPrintable(test::textOf(reports)));
     }
@@ -202,7 +202,7 @@ private slots:
         const test::FaultServer server(fault);
         QElapsedTimer clock;
         clock.start();
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(server.port()), 600ms);
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(server.port()), 600ms);
         QCOMPARE_LT(clock.elapsed(), 600 + 1000);
         QCOMPARE(reports.size(), 6);
         QCOMPARE(reports.first().status, ProbeStatus::Failed);

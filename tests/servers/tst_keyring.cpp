@@ -119,7 +119,7 @@ void TestKeyring::without_libsecret_nothing_is_written_in_plain_text()
 void TestKeyring::silent_keyring_times_out()
 {
     const test::SilentKeyring silent(m_session.address());
-    QVERIFY(silent.isThere());
+    QVERIFY(silent.isRegistered());
     DesktopKeyring ring(500ms);
     QElapsedTimer clock;
     clock.start();
@@ -132,7 +132,7 @@ void TestKeyring::silent_keyring_times_out()
 
 void TestKeyring::password_is_stored_read_and_deleted()
 {
-    QVERIFY(m_session.startRing());
+    QVERIFY(m_session.startKeyring());
     DesktopKeyring ring(10s);
     QCOMPARE(read(ring, kAccount).kind, KeyringReply::Absent);
     const QString password = QString::fromUtf8(kPassword);
@@ -154,8 +154,8 @@ void TestKeyring::locked_keyring_refuses_reads_and_writes()
         DesktopKeyring ring(10s);
         QCOMPARE(write(ring, kAccount, QString::fromUtf8(kPassword)), KeyringReply::Done);
     }
-    m_session.stopRing();
-    QVERIFY(m_session.startRing(false));
+    m_session.stopKeyring();
+    QVERIFY(m_session.startKeyring(false));
     DesktopKeyring ring(10s);
     QElapsedTimer clock;
     clock.start();

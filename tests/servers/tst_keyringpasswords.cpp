@@ -82,7 +82,7 @@ void TestRingPasswords::keep(const QString &key, const QString &password)
 
 void TestRingPasswords::passwords_are_read_from_the_keyring()
 {
-    QVERIFY(m_session.startRing());
+    QVERIFY(m_session.startKeyring());
     keep(u"mysql://root@192.0.2.53:3306"_s, u"of the ring ${"_s);
     keep(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
     // Which of the passwords it was shows in what this one is refused for.
@@ -118,12 +118,12 @@ void TestRingPasswords::environment_takes_precedence_over_the_keyring()
 
 void TestRingPasswords::password_is_reported_missing_if_the_keyring_is_locked()
 {
-    m_session.stopRing();
-    QVERIFY(m_session.startRing(false));
+    m_session.stopKeyring();
+    QVERIFY(m_session.startKeyring(false));
     const Run run = diff(m_session.environment());
     QCOMPARE(run.exitCode, 2);
     QVERIFY2(run.err.startsWith(kIsNeeded), run.err.constData());
-    m_session.stopRing();
+    m_session.stopKeyring();
 }
 
 void TestRingPasswords::password_is_reported_missing_without_a_keyring_data()
@@ -151,7 +151,7 @@ void TestRingPasswords::password_is_reported_missing_without_a_keyring()
 void TestRingPasswords::silent_keyring_times_out()
 {
     const test::SilentKeyring silent(m_session.address());
-    QVERIFY(silent.isThere());
+    QVERIFY(silent.isRegistered());
     QElapsedTimer clock;
     clock.start();
     const Run run = diff(m_session.environment());

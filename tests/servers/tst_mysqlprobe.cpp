@@ -461,7 +461,7 @@ private:
     }
     QList<ProbeReport> probe(std::chrono::milliseconds budget = 10s) const
     {
-        return test::reportsOf(databaseProbe().tasks(input()).first(), budget);
+        return test::runProbeTask(databaseProbe().tasks(input()).first(), budget);
     }
     bool dropDatabases()
     {

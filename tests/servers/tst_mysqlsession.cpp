@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 namespace das {
 
-using test::Actor;
+using test::ScriptedServer;
 
 namespace {
 
@@ -44,10 +44,10 @@ QByteArray okPacket(char number)
 }
 
 /// Says a byte now and then.
-void drip(Actor &actor, QTcpSocket &socket)
+void drip(ScriptedServer &scriptedServer, QTcpSocket &socket)
 {
-    while (!actor.isStopping() && socket.state() == QAbstractSocket::ConnectedState) {
-        actor.say(socket, "\x01");
+    while (!scriptedServer.isStopping() && socket.state() == QAbstractSocket::ConnectedState) {
+        scriptedServer.send(socket, "\x01");
         socket.waitForReadyRead(50);
     }
 }
@@ -59,7 +59,7 @@ QList<ProbeReport> probe(int port, std::chrono::milliseconds budget = 3s)
     plan.connection().port = port;
     plan.connection().urlOptions = u"useSSL=true"_s;
     const ProbeInput input{plan, profileById(plan.product), {{kDatabasePasswordName, kPassword}}};
-    return test::reportsOf(databaseProbe().tasks(input).first(), budget);
+    return test::runProbeTask(databaseProbe().tasks(input).first(), budget);
 }
 
 } // namespace
@@ -83,25 +83,26 @@ private slots:
     {
         QFETCH(const QByteArray, body);
         QFETCH(const QString, words);
-        const Actor actor(
-            [&body](Actor &a, QTcpSocket &socket) { a.say(socket, packet(0, body)); });
-        const ProbeReport report = test::reportOf(probe(actor.port()), u"server"_s);
+        const ScriptedServer scriptedServer(
+            [&body](ScriptedServer &a, QTcpSocket &socket) { a.send(socket, packet(0, body)); });
+        const ProbeReport report = test::reportOf(probe(scriptedServer.port()), u"server"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
     }
 
     void stall_after_the_greeting_times_out()
     {
-        const Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password"));
-            if (a.hear(socket)) {
-                a.say(socket, "\xff\xff\0\x02"_ba);
+        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password"));
+            if (a.receive(socket)) {
+                a.send(socket, "\xff\xff\0\x02"_ba);
                 drip(a, socket);
             }
         });
         QElapsedTimer clock;
         clock.start();
-        const ProbeReport report = test::reportOf(probe(actor.port(), 500ms), u"sign-in"_s);
+        const ProbeReport report =
+            test::reportOf(probe(scriptedServer.port(), 500ms), u"sign-in"_s);
         QCOMPARE_LT(clock.elapsed(), 500 + 500);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
@@ -110,12 +111,12 @@ private slots:
 
     void aborted_tls_handshake_fails_the_encryption_check()
     {
-        const Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password", true));
-            if (a.hear(socket))
-                a.say(socket, "\x15\x03\x01\0\x02\x02\x28"_ba); // TLS: handshake failure
+        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password", true));
+            if (a.receive(socket))
+                a.send(socket, "\x15\x03\x01\0\x02\x02\x28"_ba); // TLS: handshake failure
         });
-        const QList<ProbeReport> reports = probe(actor.port());
+        const QList<ProbeReport> reports = probe(scriptedServer.port());
         const ProbeReport report = test::reportOf(reports, u"tls"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"Cannot establish an encrypted connection"_s),
@@ -126,28 +127,28 @@ private slots:
     void session_is_not_downgraded_after_encryption_was_offered()
     {
         bool offersTls = true;
-        Actor actor([&offersTls](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password", std::exchange(offersTls, false)));
-            a.hear(socket);
+        ScriptedServer scriptedServer([&offersTls](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password", std::exchange(offersTls, false)));
+            a.receive(socket);
         });
-        const QList<ProbeReport> reports = probe(actor.port());
+        const QList<ProbeReport> reports = probe(scriptedServer.port());
         QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
                  qPrintable(test::textOf(reports)));
-        QCOMPARE(actor.heard(), QByteArray());
+        QCOMPARE(scriptedServer.receivedBytes(), QByteArray());
     }
 
     void stalled_tls_handshake_times_out()
     {
-        const Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password", true));
-            if (a.hear(socket)) {
-                a.say(socket, "\x16\x03\x03\x40\0"_ba);
+        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password", true));
+            if (a.receive(socket)) {
+                a.send(socket, "\x16\x03\x03\x40\0"_ba);
                 drip(a, socket);
             }
         });
         QElapsedTimer clock;
         clock.start();
-        const QList<ProbeReport> reports = probe(actor.port(), 500ms);
+        const QList<ProbeReport> reports = probe(scriptedServer.port(), 500ms);
         QCOMPARE_LT(clock.elapsed(), 500 + 500);
         QCOMPARE(test::reportOf(reports, u"tls"_s).status, ProbeStatus::Skipped);
         const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
@@ -158,8 +159,8 @@ private slots:
 
     void cancel_ends_a_session_immediately()
     {
-        const Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password"));
+        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password"));
             drip(a, socket);
         });
         QElapsedTimer clock;
@@ -167,7 +168,7 @@ private slots:
         const ProbeRun run(
             {}, 60s, [](const ProbeReport &) {}, [&clock] { return clock.elapsed() > 200; });
         MySqlSession session(run);
-        QVERIFY(!session.open({u"127.0.0.1"_s, actor.port(), u"das"_s, kPassword}));
+        QVERIFY(!session.open({u"127.0.0.1"_s, scriptedServer.port(), u"das"_s, kPassword}));
         QCOMPARE_LT(clock.elapsed(), 200 + 500);
     }
 
@@ -181,99 +182,100 @@ private slots:
     void password_is_never_sent_in_clear_text()
     {
         QFETCH(const QByteArray, plugin);
-        Actor actor([&plugin](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password"));
-            if (a.hear(socket)) {
-                a.say(socket, switchTo(plugin));
-                a.hear(socket);
+        ScriptedServer scriptedServer([&plugin](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password"));
+            if (a.receive(socket)) {
+                a.send(socket, switchTo(plugin));
+                a.receive(socket);
             }
         });
-        const QList<ProbeReport> reports = probe(actor.port());
+        const QList<ProbeReport> reports = probe(scriptedServer.port());
         const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
         QVERIFY2(report.summary.contains(u"is not secure"_s), qPrintable(report.summary));
-        const QByteArray heard = actor.heard();
-        QVERIFY(heard.contains("mysql_native_password"));
-        QVERIFY(!heard.contains(kPassword.toUtf8()));
+        const QByteArray receivedBytes = scriptedServer.receivedBytes();
+        QVERIFY(receivedBytes.contains("mysql_native_password"));
+        QVERIFY(!receivedBytes.contains(kPassword.toUtf8()));
     }
 
     void caching_sha2_requests_the_public_key()
     {
         constexpr char kFullSignIn = 4;
         constexpr char kAsksForKey = 2;
-        Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("caching_sha2_password"));
-            if (a.hear(socket)) {
-                a.say(socket, packet(2, QByteArray("\x01") + kFullSignIn));
-                a.hear(socket);
+        ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("caching_sha2_password"));
+            if (a.receive(socket)) {
+                a.send(socket, packet(2, QByteArray("\x01") + kFullSignIn));
+                a.receive(socket);
             }
         });
-        const QList<ProbeReport> reports = probe(actor.port());
+        const QList<ProbeReport> reports = probe(scriptedServer.port());
         QCOMPARE(test::reportOf(reports, u"sign-in"_s).status, ProbeStatus::Failed);
         QCOMPARE(test::reportOf(reports, u"server"_s).facts.value(u"authPlugin"_s).toString(),
                  u"caching_sha2_password"_s);
-        const QByteArray heard = actor.heard();
-        QVERIFY2(heard.endsWith(packet(3, QByteArray(1, kAsksForKey))), heard.toHex().constData());
-        QVERIFY(!heard.contains(kPassword.toUtf8()));
+        const QByteArray receivedBytes = scriptedServer.receivedBytes();
+        QVERIFY2(receivedBytes.endsWith(packet(3, QByteArray(1, kAsksForKey))),
+                 receivedBytes.toHex().constData());
+        QVERIFY(!receivedBytes.contains(kPassword.toUtf8()));
     }
 
     void caching_sha2_signs_in_from_the_cache()
     {
         constexpr char kFastSignIn = 3;
-        const Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("caching_sha2_password"));
-            if (a.hear(socket)) {
-                a.say(socket, packet(2, QByteArray("\x01") + kFastSignIn) + okPacket(3));
-                a.hear(socket);
+        const ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("caching_sha2_password"));
+            if (a.receive(socket)) {
+                a.send(socket, packet(2, QByteArray("\x01") + kFastSignIn) + okPacket(3));
+                a.receive(socket);
             }
         });
         const ProbeRun run({}, 3s, [](const ProbeReport &) {});
         MySqlSession session(run);
-        QVERIFY2(session.open({u"127.0.0.1"_s, actor.port(), u"das"_s, kPassword}),
+        QVERIFY2(session.open({u"127.0.0.1"_s, scriptedServer.port(), u"das"_s, kPassword}),
                  qPrintable(session.errorText()));
     }
 
     void local_file_is_never_sent_to_the_server()
     {
-        Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password"));
-            if (a.hear(socket)) {
-                a.say(socket, okPacket(2));
-                a.hear(socket);
-                a.say(socket, packet(1, "\xfb/etc/passwd"));
-                a.hear(socket);
+        ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password"));
+            if (a.receive(socket)) {
+                a.send(socket, okPacket(2));
+                a.receive(socket);
+                a.send(socket, packet(1, "\xfb/etc/passwd"));
+                a.receive(socket);
             }
         });
         const ProbeRun run({}, 3s, [](const ProbeReport &) {});
         {
             MySqlSession session(run);
-            QVERIFY(session.open({u"127.0.0.1"_s, actor.port(), u"das"_s, kPassword}));
+            QVERIFY(session.open({u"127.0.0.1"_s, scriptedServer.port(), u"das"_s, kPassword}));
             QVERIFY(!session.query(u"SELECT 1"_s));
         }
-        QVERIFY(!actor.heard().contains("root:"));
+        QVERIFY(!scriptedServer.receivedBytes().contains("root:"));
     }
 
     void endless_response_is_cut_off()
     {
-        Actor actor([](Actor &a, QTcpSocket &socket) {
-            a.say(socket, greeting("mysql_native_password"));
-            if (!a.hear(socket))
+        ScriptedServer scriptedServer([](ScriptedServer &a, QTcpSocket &socket) {
+            a.send(socket, greeting("mysql_native_password"));
+            if (!a.receive(socket))
                 return;
-            a.say(socket, okPacket(2));
-            a.hear(socket);
-            a.say(socket, packet(1, "\x01") +
-                              packet(2, "\x03"
-                                        "def\0\0\0\x01"
-                                        "a\0\x0c\x21\0\xff\0\0\0\xfd\0\0\0\0\0"_ba) +
-                              packet(3, "\xfe\0\0\x02\0"_ba));
+            a.send(socket, okPacket(2));
+            a.receive(socket);
+            a.send(socket, packet(1, "\x01") +
+                               packet(2, "\x03"
+                                         "def\0\0\0\x01"
+                                         "a\0\x0c\x21\0\xff\0\0\0\xfd\0\0\0\0\0"_ba) +
+                               packet(3, "\xfe\0\0\x02\0"_ba));
             const QByteArray cell(60'000, 'x');
             for (char number = 4; socket.state() == QAbstractSocket::ConnectedState; ++number) {
-                a.say(socket, packet(number, "\xfc\x60\xea" + cell));
+                a.send(socket, packet(number, "\xfc\x60\xea" + cell));
                 socket.waitForReadyRead(0);
             }
         });
         const ProbeRun run({}, 10s, [](const ProbeReport &) {});
         MySqlSession session(run);
-        QVERIFY(session.open({u"127.0.0.1"_s, actor.port(), u"das"_s, kPassword}));
+        QVERIFY(session.open({u"127.0.0.1"_s, scriptedServer.port(), u"das"_s, kPassword}));
         QVERIFY(!session.query(u"SELECT a"_s));
         QVERIFY(!session.isTimeUp());
     }

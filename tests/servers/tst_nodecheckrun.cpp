@@ -54,7 +54,7 @@ private slots:
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter() || !test::OwnNetwork::addAddress("10.0.0.1"))
-            DAS_SKIP_FORBIDDEN("no network of its own may be made here");
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_cluster.start({u"receiver1"_s});
         ClusterPlan &plan = m_cluster.plan;
         plan.nodes.first().roles =
@@ -95,7 +95,7 @@ private slots:
         const test::CliRun ready = look();
         QVERIFY2(ready.exitCode == ExitDone, (ready.out + ready.err).constData());
         QVERIFY2(ready.out.contains("Java 8, "), ready.out.constData());
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
     }
 
     void changed_key_is_never_trusted()

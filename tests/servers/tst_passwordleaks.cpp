@@ -86,7 +86,7 @@ void TestPasswordLeaks::initTestCase()
     DAS_NEEDS_PROGRAM("apache2");
     DAS_NEEDS_PROGRAM("dbus-daemon");
     DAS_NEEDS_PROGRAM("gnome-keyring-daemon");
-    QVERIFY(m_scene.session().start() && m_scene.session().startRing());
+    QVERIFY(m_scene.session().start() && m_scene.session().startKeyring());
     m_scene.session().join();
     QVERIFY2(m_mariaDb.start(), m_mariaDb.output().constData());
     QVERIFY(m_mariaDb.execute(
@@ -131,7 +131,7 @@ void TestPasswordLeaks::verbs_without_passwords_leak_nothing()
 void TestPasswordLeaks::rollout_leaks_no_password()
 {
     // What Ansible's own processes do is not ours; this one reaches no host.
-    const QString programs = m_scene.given(u"programs"_s);
+    const QString programs = m_scene.inputPath(u"programs"_s);
     QVERIFY(QDir().mkpath(programs));
     const QString ansible = programs + u"/ansible-playbook"_s;
     QVERIFY_OK(writeFile(ansible, "#!/bin/sh\nexit 4\n", kPublicFile));
@@ -173,7 +173,7 @@ void TestPasswordLeaks::databases_verb_leaks_no_password()
 void TestPasswordLeaks::diff_bundle_and_apply_leak_no_password_data()
 {
     QTest::addColumn<int>("source");
-    QTest::newRow("key ring") << int(Ring);
+    QTest::newRow("key ring") << int(FromKeyring);
     QTest::newRow("environment") << int(Environment);
     QTest::newRow("file") << int(File);
 }
@@ -292,27 +292,28 @@ void TestPasswordLeaks::kill_during_a_write_leaks_no_password()
 void TestPasswordLeaks::refused_passwords_are_not_leaked()
 {
     for (const QString &unfit : {u"${"_s, u"\u0001"_s}) {
-        const QString file = m_scene.given(LeakScene::kUnfit.name);
-        const QJsonObject secrets{{u"mysql.password"_s, LeakScene::kUnfit.mysql() + unfit},
-                                  {u"svn.password"_s, LeakScene::kUnfit.svn() + unfit}};
+        const QString file = m_scene.inputPath(LeakScene::kUnwritable.name);
+        const QJsonObject secrets{{u"mysql.password"_s, LeakScene::kUnwritable.mysql() + unfit},
+                                  {u"svn.password"_s, LeakScene::kUnwritable.svn() + unfit}};
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson(), kPrivateFile));
-        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnfit).exitCode, 3);
-        QCOMPARE(run({u"diff"_s, plan()}, File, LeakScene::kUnfit).exitCode, 2);
-        QCOMPARE(run({u"bundle"_s, plan(), u"--out"_s, path(u"unfit"_s)}, File, LeakScene::kUnfit)
-                     .exitCode,
-                 2);
+        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 3);
+        QCOMPARE(run({u"diff"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 2);
+        QCOMPARE(
+            run({u"bundle"_s, plan(), u"--out"_s, path(u"unfit"_s)}, File, LeakScene::kUnwritable)
+                .exitCode,
+            2);
         QVERIFY(QFile::setPermissions(file, kPublicFile));
-        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnfit).exitCode, 2);
+        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 2);
         QVERIFY_OK(writeFile(file, QJsonDocument(secrets).toJson().chopped(9), kPrivateFile));
-        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnfit).exitCode, 2);
+        QCOMPARE(run({u"apply"_s, plan()}, File, LeakScene::kUnwritable).exitCode, 2);
     }
 }
 
 /// Homes, plans and logs that hold a password already, and are not as they should be.
 void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
 {
-    const ClusterPlan broken = test::samplePlanWithHomes(m_scene.given(u"broken"_s));
-    const QByteArray secret = LeakScene::kOld.mysqlCore;
+    const ClusterPlan broken = test::samplePlanWithHomes(m_scene.inputPath(u"broken"_s));
+    const QByteArray secret = LeakScene::kOld.mysqlMarker;
     const QStringList names{u"carbon.xml"_s, u"datasources/master-datasources.xml"_s,
                             u"datasources/metrics-datasources.xml"_s};
     for (const QByteArray &text : {"<password>" + secret + "<</password>",
@@ -323,7 +324,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
             QByteArray bytes = *readFile(file);
             QVERIFY_OK(writeFile(file, bytes.insert(bytes.lastIndexOf("</"), text), kPublicFile));
         }
-        const QString file = test::samplePlanFile(m_scene.given(u"broken"_s));
+        const QString file = test::samplePlanFile(m_scene.inputPath(u"broken"_s));
         run({u"diff"_s, file}, File);
         QCOMPARE(run({u"apply"_s, file}, File).exitCode, 3);
         QStringList homes;
@@ -332,7 +333,7 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
         run(QStringList{u"import"_s} + homes);
         run({u"check"_s, file});
     }
-    const QString plan = m_scene.given(u"with-password.dasplan"_s);
+    const QString plan = m_scene.inputPath(u"with-password.dasplan"_s);
     for (const QByteArray &text : {"\"password\": \"" + secret + "\",",
                                    "\"port\": \"" + secret + "\",", "\"port\": " + secret + ","}) {
         QByteArray json = planToJson(m_plan);

@@ -67,7 +67,7 @@ private slots:
     void initTestCase()
     {
         if (!test::PostgresProcess::isInstalled())
-            DAS_SKIP_HERE("PostgreSQL is not installed");
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
         QVERIFY2(m_server.start({u"max_connections=2500"_s}), m_server.output().constData());
         QVERIFY(!m_server.run(account(u"das"_s, u"CREATEDB"_s)).isEmpty());
     }
@@ -263,7 +263,7 @@ private slots:
         DAS_NEEDS_PROGRAM("java");
         const QString jar = u"/usr/share/java/postgresql.jar"_s;
         if (!QFile::exists(jar))
-            DAS_SKIP_HERE("PostgreSQL JDBC is not installed");
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL JDBC is not installed");
         QVERIFY_OK(createMissingDatabases(input()));
         m_plan.connection().driverJar = jar;
         const QList<ProbeReport> reports = probe();
@@ -465,20 +465,21 @@ private slots:
         QFETCH(QByteArray, first);
         QFETCH(const QByteArray, then);
         m_secrets = {{kDatabasePasswordName, u"PgLeak7"_s}};
-        test::Actor actor([&](test::Actor &server, QTcpSocket &client) {
-            if (!server.hear(client))
+        test::ScriptedServer scriptedServer([&](test::ScriptedServer &server, QTcpSocket &client) {
+            if (!server.receive(client))
                 return;
-            server.say(client, std::exchange(first, then));
-            while (server.hear(client)) {
+            server.send(client, std::exchange(first, then));
+            while (server.receive(client)) {
             }
         });
-        m_plan.connection().port = actor.port();
+        m_plan.connection().port = scriptedServer.port();
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
         const QList<ProbeReport> reports = probe();
         QVERIFY2(reportOf(reports, u"sign-in"_s).summary.contains(u"It was not sent"_s),
                  qPrintable(test::textOf(reports)));
-        const QByteArray heard = actor.heard();
-        QVERIFY(heard.contains("das") && !heard.contains("PgLeak7") && !heard.contains("md5"));
+        const QByteArray receivedBytes = scriptedServer.receivedBytes();
+        QVERIFY(receivedBytes.contains("das") && !receivedBytes.contains("PgLeak7") &&
+                !receivedBytes.contains("md5"));
     }
 
     void cancel_ends_a_hanging_session_immediately()
@@ -534,7 +535,7 @@ private:
     ProbeInput input() const { return {m_plan, profileById(m_plan.product), m_secrets}; }
     QList<ProbeReport> probe(std::chrono::milliseconds budget = 20s) const
     {
-        return test::reportsOf(databaseProbe().tasks(input()).first(), budget);
+        return test::runProbeTask(databaseProbe().tasks(input()).first(), budget);
     }
     /// Undoes whatever a row of each_problem_affects_only_its_own_check() did.
     bool repair()

@@ -71,7 +71,7 @@ private slots:
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
-            DAS_SKIP_FORBIDDEN("no network of its own may be made here");
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         qputenv(kDatabasePasswordVariable, "db-Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-Passw0rd");
         m_cluster.start({u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s});
@@ -91,7 +91,7 @@ private slots:
                             u"-DdisableIndexing=true"_s};
             m_servers.emplace_back(node.home, -1, options);
         }
-        m_cluster.rememberHomes();
+        m_cluster.snapshotHomes();
         m_cluster.writeSettingsWithAddresses();
         forgetHosts();
         QVERIFY(m_network.setHome(m_cluster.path(u"user"_s)));
@@ -121,11 +121,11 @@ private slots:
         const test::CliRun run = import({address(), u"--new-keys"_s, u"--yes"_s});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(foundNodes(), (QStringList{u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s}));
-        const test::Tree snapshots = test::treeOf(m_cluster.path(u"found.snapshots"_s));
+        const test::Tree snapshots = test::snapshotTree(m_cluster.path(u"found.snapshots"_s));
         QCOMPARE(snapshots.size(), 3);
         for (const test::TreeEntry &snapshot : snapshots)
             QVERIFY(!snapshot.content.contains("Passw0rd"));
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         const test::CliRun diff = test::runVerb({u"diff"_s, m_cluster.path(u"found.dasplan"_s)});
         QVERIFY2(diff.exitCode == ExitDone, (diff.out + diff.err).constData());
     }
@@ -136,17 +136,18 @@ private slots:
         test::WizardDriver driver(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
         driver.click(u"readClusterButton"_s);
         driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(address());
-        driver.shot(u"start-import-address"_s);
+        driver.saveScreenshot(u"start-import-address"_s);
         const auto *button = driver.find<QPushButton>(u"readHomesButton"_s);
         for (const QString &answer : {u"Import"_s, u"Trust"_s, u"Sign in"_s, u"Trust"_s}) {
-            QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), test::kComputing);
+            QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), test::kBackgroundWorkTimeoutMs);
             QCOMPARE(button->text(), answer);
-            driver.shot(u"start-import-"_s + answer);
+            driver.saveScreenshot(u"start-import-"_s + answer);
             driver.click(u"readHomesButton"_s);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(driver.session().plan().nodes.size(), 3, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(driver.session().plan().nodes.size(), 3,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan().nodes.last().roles, m_cluster.plan.nodes.last().roles);
-        driver.shot(u"start-imported"_s);
+        driver.saveScreenshot(u"start-imported"_s);
         driver.click(u"closeReadingButton"_s);
 
         QVERIFY_OK(driver.session().save(m_cluster.path(u"window.dasplan"_s)));
@@ -154,9 +155,10 @@ private slots:
         driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QVERIFY(driver.wizard().goToStep(u"changes"_s));
         const PlannedChanges &changes = PlannedChanges::of(driver.session());
-        QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(changes.preview().lines(), 6);
-        driver.shot(u"changes-of-snapshots"_s);
+        driver.saveScreenshot(u"changes-of-snapshots"_s);
     }
 
     void unreachable_member_is_reported()

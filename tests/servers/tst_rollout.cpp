@@ -62,7 +62,7 @@ private slots:
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
-            DAS_SKIP_FORBIDDEN("no network of its own may be made here");
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
         m_network.setHosts("127.0.0.1 localhost database svn.example.com\n");
         m_cluster.start(
             {u"receiver1"_s, u"receiver2"_s, u"analyzer1"_s, u"indexer1"_s, u"dashboard"_s});
@@ -77,8 +77,8 @@ private slots:
         // What a run left that was killed.
         m_cluster.put(u"homes/receiver1.das-setup-new/bin/version.txt"_s, {});
         m_cluster.put(u"cluster.dasplan"_s, planToJson(m_cluster.plan));
-        m_cluster.rememberHomes();
-        m_cluster.answerChecks();
+        m_cluster.snapshotHomes();
+        m_cluster.enableHostChecks();
         m_cluster.writeSettingsWithAddresses();
         qputenv(kDatabasePasswordVariable, "mysql-{{ &<\"'\\ -Passw0rd");
         qputenv(kSvnPasswordVariable, "svn-$x €{% -Passw0rd");
@@ -94,7 +94,7 @@ private slots:
         QVERIFY2(refused.out.contains("failed      receiver2  "), refused.out.constData());
         QVERIFY2(refused.out.contains("Connection refused"), refused.out.constData());
         QVERIFY2(refused.out.contains("reached     receiver1"), refused.out.constData());
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.running(), 0);
         verifyNothingIsLeft(refused);
         test::SshServer &again = *std::next(m_cluster.servers.begin());
@@ -196,7 +196,7 @@ private slots:
             QCOMPARE(m_cluster.java.running(), 2);
         }
         m_cluster.java.setFault(u"alone"_s, {});
-        QCOMPARE(::kill(test::StandInJava::processOf(home), SIGTERM), 0);
+        QCOMPARE(::kill(test::StandInJava::serverProcessId(home), SIGTERM), 0);
         QTRY_COMPARE(m_cluster.java.running(), 1);
     }
 
@@ -255,7 +255,7 @@ private slots:
                                    home.dir().filePath(kept.first()).toUtf8()),
                  back.out.constData());
         QVERIFY(home.dir().exists(kept.first() + u"/repository/logs/wso2carbon.log"_s));
-        QCOMPARE(m_cluster.differenceToBefore(), QString());
+        QCOMPARE(m_cluster.changesSinceSnapshot(), QString());
         QCOMPARE(m_cluster.java.running(), 0);
         verifyNothingIsLeft(back);
     }

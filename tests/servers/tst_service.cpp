@@ -65,7 +65,7 @@ class TestService : public QObject {
     /// The process of the server, once it has begun.
     QString server() const
     {
-        return QString::number(test::StandInJava::processOf(m_machine.path(kHome)));
+        return QString::number(test::StandInJava::serverProcessId(m_machine.path(kHome)));
     }
 
     /// Whether the server has started so often.
@@ -168,7 +168,7 @@ private slots:
 
     void server_starts_after_a_reboot()
     {
-        m_machine.cut();
+        m_machine.powerOff();
         QVERIFY(m_machine.boot());
         QVERIFY(hasStarts(3));
         QCOMPARE(property(u"ActiveState"_s), u"active"_s);

@@ -86,7 +86,7 @@ private slots:
         m_servers = std::make_unique<SvnServers>(kPassword);
         QVERIFY2(m_servers->start(), m_servers->output().constData());
         // OpenSSL takes what it trusts by default from here.
-        qputenv("SSL_CERT_FILE", m_servers->authority().toLocal8Bit());
+        qputenv("SSL_CERT_FILE", m_servers->caCertificateFile().toLocal8Bit());
         qputenv("SSL_CERT_DIR", "/nonexistent");
         qputenv("HOME", m_servers->home().toLocal8Bit());
     }
@@ -115,7 +115,7 @@ private slots:
     {
         QFETCH(const QString, url);
         QFETCH(const QString, expected);
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(url));
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
         QVERIFY2(outcomeOf(reports) == expected, qPrintable(test::textOf(reports)));
         const QJsonObject facts = test::reportOf(reports, u"repository"_s).facts;
         QCOMPARE(facts.value("revision"_L1).toInt(), 1);
@@ -127,7 +127,7 @@ private slots:
     void open_repository_passes_without_credentials()
     {
         for (const QString &url : {m_servers->svn(u"open"_s), m_servers->open(u"open"_s)}) {
-            const QList<ProbeReport> reports = test::reportsOf(taskFor(url, {}, {}));
+            const QList<ProbeReport> reports = test::runProbeTask(taskFor(url, {}, {}));
             QVERIFY2(countOf(reports, ProbeStatus::Failed) == 0, qPrintable(test::textOf(reports)));
             QCOMPARE(test::reportOf(reports, u"commit"_s).status, ProbeStatus::Passed);
         }
@@ -135,7 +135,7 @@ private slots:
 
     void clock_and_version_of_a_web_server_are_read()
     {
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(m_servers->http(u"repo"_s)));
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(m_servers->http(u"repo"_s)));
         QCOMPARE(test::reportOf(reports, u"clock"_s).status, ProbeStatus::Passed);
         QVERIFY(test::reportOf(reports, u"version"_s)
                     .facts.value("serverVersion"_L1)
@@ -192,7 +192,7 @@ private slots:
         QFETCH(const QString, password);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(url, user, password));
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url, user, password));
         const QByteArray text = test::textOf(reports).toUtf8();
         QVERIFY2(countOf(reports, ProbeStatus::Failed) == 1, text.constData());
         QVERIFY2(test::reportOf(reports, check).status == ProbeStatus::Failed, text.constData());
@@ -216,7 +216,7 @@ private slots:
         QFETCH(const SvnServers::Certificate, certificate);
         QFETCH(const QString, words);
         const QList<ProbeReport> reports =
-            test::reportsOf(taskFor(m_servers->https(certificate, u"repo/das"_s)));
+            test::runProbeTask(taskFor(m_servers->https(certificate, u"repo/das"_s)));
         const ProbeReport report = test::reportOf(reports, u"certificate"_s);
         QVERIFY2(report.summary.contains(words), qPrintable(test::textOf(reports)));
         // The servers' client takes it without a word; the test sends no password to such a server.
@@ -225,7 +225,7 @@ private slots:
         QVERIFY(report.summary.contains(m_servers->sha256(certificate)));
         QCOMPARE(report.facts.value("failures"_L1).toArray().size(), 1);
         QVERIFY(!report.facts.value("issuer"_L1).toString().isEmpty());
-        QCOMPARE(m_servers->signInsOver(certificate), 0);
+        QCOMPARE(m_servers->requestCount(certificate), 0);
     }
 
     void each_fault_is_reported_within_the_timeout_data()
@@ -270,7 +270,7 @@ private slots:
         const QString url = u"%1://127.0.0.1:%2/repo"_s.arg(scheme).arg(server.port());
         QElapsedTimer clock;
         clock.start();
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(url), 600ms);
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url), 600ms);
         QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
         QCOMPARE(countOf(reports, ProbeStatus::Failed), 1);
         QCOMPARE_LT(clock.elapsed(), 600 + 700);
@@ -279,21 +279,22 @@ private slots:
     /// libsvn would have sent it.
     void svn_protocol_never_sends_a_plain_text_password()
     {
-        test::Actor actor([](test::Actor &server, QTcpSocket &client) {
-            server.say(client, "( success ( 2 2 ( ) ( edit-pipeline svndiff1 ) ) ) ");
-            if (server.hear(client)) {
-                server.say(client, "( success ( ( PLAIN LOGIN ) 4:test ) ) ");
-                server.hear(client);
+        test::ScriptedServer scriptedServer([](test::ScriptedServer &server, QTcpSocket &client) {
+            server.send(client, "( success ( 2 2 ( ) ( edit-pipeline svndiff1 ) ) ) ");
+            if (server.receive(client)) {
+                server.send(client, "( success ( ( PLAIN LOGIN ) 4:test ) ) ");
+                server.receive(client);
             }
         });
         const QList<ProbeReport> reports =
-            test::reportsOf(taskFor(u"svn://127.0.0.1:%1/repo"_s.arg(actor.port())));
+            test::runProbeTask(taskFor(u"svn://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())));
         const ProbeReport report = test::reportOf(reports, u"sign-in"_s);
         QCOMPARE(report.status, ProbeStatus::Failed);
         QVERIFY2(report.summary.contains(u"unencrypted password. It was not sent"_s),
                  qPrintable(test::textOf(reports)));
-        const QByteArray heard = actor.heard();
-        QVERIFY2(heard.contains("edit-pipeline") && !heard.contains("PLAIN"), heard.constData());
+        const QByteArray receivedBytes = scriptedServer.receivedBytes();
+        QVERIFY2(receivedBytes.contains("edit-pipeline") && !receivedBytes.contains("PLAIN"),
+                 receivedBytes.constData());
     }
 
     void server_that_switches_to_basic_authentication_gets_no_password_data()
@@ -309,16 +310,17 @@ private slots:
     {
         QFETCH(const QByteArray, first);
         QByteArray asked = first;
-        test::Actor actor([&asked](test::Actor &server, QTcpSocket &client) {
-            while (server.hear(client)) {
-                server.say(client, "HTTP/1.1 401 No\r\nContent-Length: 0\r\n" + asked + "\r\n");
+        test::ScriptedServer scriptedServer([&asked](test::ScriptedServer &server,
+                                                     QTcpSocket &client) {
+            while (server.receive(client)) {
+                server.send(client, "HTTP/1.1 401 No\r\nContent-Length: 0\r\n" + asked + "\r\n");
                 asked = "WWW-Authenticate: Basic realm=\"a\"\r\n";
             }
         });
-        const QList<ProbeReport> reports =
-            test::reportsOf(taskFor(u"http://127.0.0.1:%1/repo"_s.arg(actor.port())), 5s);
+        const QList<ProbeReport> reports = test::runProbeTask(
+            taskFor(u"http://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())), 5s);
         QCOMPARE(countOf(reports, ProbeStatus::Failed), 1);
-        QTEST(actor.heard().contains("Authorization: Basic"), "isSent");
+        QTEST(scriptedServer.receivedBytes().contains("Authorization: Basic"), "isSent");
     }
 
     void server_that_stops_midway_times_out_data()
@@ -346,7 +348,7 @@ private slots:
                                 .arg(scheme == "svn"_L1 ? QString() : u"svn/"_s);
         QElapsedTimer clock;
         clock.start();
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(url), 900ms);
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url), 900ms);
         QCOMPARE_LT(clock.elapsed(), 900 + 700);
         if (bytes == 150)
             QVERIFY2(!outcomeOf(reports).contains(u"certificate passed"_s),
@@ -389,7 +391,7 @@ private slots:
     {
         QFETCH(const QString, url);
         QFETCH(const QString, words);
-        const QList<ProbeReport> reports = test::reportsOf(taskFor(url));
+        const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
         QCOMPARE(outcomeOf(reports), u"server failed"_s);
         QVERIFY2(failedSummary(reports).contains(words), qPrintable(test::textOf(reports)));
         QVERIFY(!test::textOf(reports).contains(kPassword));
@@ -405,7 +407,7 @@ private slots:
             threads.emplace_back([this, i, &passed] {
                 const QString url = i % 2 == 0 ? m_servers->svn(u"repo/das"_s)
                                                : m_servers->https(SvnServers::Good, u"repo/das"_s);
-                const QList<ProbeReport> reports = test::reportsOf(taskFor(url));
+                const QList<ProbeReport> reports = test::runProbeTask(taskFor(url));
                 passed += test::reportOf(reports, u"commit"_s).status == ProbeStatus::Passed;
             });
         }
@@ -417,11 +419,11 @@ private slots:
     void probe_leaves_no_transactions_locks_or_files()
     {
         for (const QString &repository : {u"repo"_s, u"open"_s, u"readable"_s}) {
-            QTRY_COMPARE(m_servers->admin(u"lstxns"_s, repository), QByteArray());
-            QCOMPARE(m_servers->admin(u"lslocks"_s, repository), QByteArray());
+            QTRY_COMPARE(m_servers->runSvnadmin(u"lstxns"_s, repository), QByteArray());
+            QCOMPARE(m_servers->runSvnadmin(u"lslocks"_s, repository), QByteArray());
         }
-        QCOMPARE(m_servers->youngest(u"repo"_s), QByteArray("1"));
-        QCOMPARE(m_servers->youngest(u"open"_s), QByteArray("0"));
+        QCOMPARE(m_servers->latestRevision(u"repo"_s), QByteArray("1"));
+        QCOMPARE(m_servers->latestRevision(u"open"_s), QByteArray("0"));
         QCOMPARE(QDir(m_servers->home())
                      .entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
                  QStringList());

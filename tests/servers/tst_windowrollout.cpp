@@ -53,7 +53,7 @@ class TestWindowRollout : public QObject {
     QTemporaryDir m_folder;
     std::list<test::SshServer> m_computers;
     test::Tree m_before;
-    std::unique_ptr<test::Typist> m_typist;
+    std::unique_ptr<test::KeyboardUser> m_typist;
     std::unique_ptr<Dialogs> m_dialogs;
     test::ClusterNotes m_notes;
 
@@ -68,7 +68,7 @@ class TestWindowRollout : public QObject {
     /// All that is in /opt of the computers, but for what a server writes for itself.
     test::Tree homes() const
     {
-        test::Tree tree = test::treeOf(path(u"computers"_s));
+        test::Tree tree = test::snapshotTree(path(u"computers"_s));
         tree.removeIf([](const test::Tree::iterator &entry) {
             return entry.key().contains("/repository/logs"_L1) ||
                    entry.key().endsWith("/wso2carbon.pid"_L1);
@@ -121,8 +121,8 @@ private slots:
         if (::geteuid() != 0 && !qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))
             QSKIP("only root can start the SSH hosts");
         if (!m_network.enter())
-            DAS_SKIP_FORBIDDEN("no network of its own may be made here");
-        m_typist = std::make_unique<test::Typist>();
+            DAS_SKIP_UNPRIVILEGED("no network of its own may be made here");
+        m_typist = std::make_unique<test::KeyboardUser>();
         QSettings().clear(); // no way to write was ever chosen
         m_dialogs = std::make_unique<Dialogs>(&driver().wizard());
         driver().wizard().setDialogs(*m_dialogs);
@@ -136,7 +136,7 @@ private slots:
     void cleanup()
     {
         if (QTest::currentTestFailed())
-            driver().shot(u"windowrollout"_s);
+            driver().saveScreenshot(u"windowrollout"_s);
     }
 
     void cluster_is_planned() { m_typist->planCluster(m_notes); }
@@ -155,12 +155,13 @@ private slots:
         press(Qt::Key_D, Qt::AltModifier);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes have joined the cluster"_s, kRollingOut);
         QCOMPARE(m_java.running(), 7);
-        QVERIFY2(m_typist->typed() <= kMaxTyped, qPrintable(QString::number(m_typist->typed())));
+        QVERIFY2(m_typist->enteredValueCount() <= kMaxTyped,
+                 qPrintable(QString::number(m_typist->enteredValueCount())));
     }
 
     void logs_confirm_that_all_nodes_joined()
     {
-        m_typist->goOnTo(u"verify"_s); // nothing is left for the page between
+        m_typist->continueTo(u"verify"_s); // nothing is left for the page between
         const auto verdict = [&] { return driver().find<QLabel>(u"verifyHeadline"_s)->text(); };
         QTRY_COMPARE_WITH_TIMEOUT(verdict(), u"All 7 nodes have joined the cluster"_s, kRollingOut);
         QCOMPARE(driver().find<StateIcon>(u"verifyIcon"_s)->iconName(), u"ok"_s);
@@ -178,7 +179,7 @@ private slots:
         QTest::keyClick(QApplication::activeModalWidget(), Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes restored"_s, kRollingOut);
         QCOMPARE(m_java.running(), 0);
-        QCOMPARE(test::differenceOf(homes(), m_before), QString());
+        QCOMPARE(test::firstDifference(homes(), m_before), QString());
     }
 };
 

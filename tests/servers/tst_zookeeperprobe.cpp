@@ -78,7 +78,7 @@ private slots:
         QCOMPARE(tasks.size(), kMembers);
         QStringList modes;
         for (const ProbeTask &task : tasks) {
-            const QList<ProbeReport> reports = test::reportsOf(task);
+            const QList<ProbeReport> reports = test::runProbeTask(task);
             QVERIFY2(statesOf(reports) == u"passed passed passed"_s,
                      qPrintable(test::textOf(reports)));
             QVERIFY(
@@ -98,7 +98,7 @@ private slots:
         QVERIFY(file.open());
         const int realError = ::dup(STDERR_FILENO);
         ::dup2(file.handle(), STDERR_FILENO);
-        const QList<ProbeReport> reports = test::reportsOf(tasksFor(m_quorum, m_port).first());
+        const QList<ProbeReport> reports = test::runProbeTask(tasksFor(m_quorum, m_port).first());
         ::dup2(realError, STDERR_FILENO);
         ::close(realError);
         file.seek(0);
@@ -110,7 +110,7 @@ private slots:
     {
         m_members.front().freeze();
         const QList<ProbeTask> tasks = tasksFor(m_quorum, m_port);
-        const QList<ProbeReport> hanging = test::reportsOf(tasks.first(), 800ms);
+        const QList<ProbeReport> hanging = test::runProbeTask(tasks.first(), 800ms);
         const bool othersHold = waitUntil(m_quorum.at(1), ProbeStatus::Passed) &&
                                 waitUntil(m_quorum.at(2), ProbeStatus::Passed);
         m_members.front().thaw();
@@ -144,7 +144,7 @@ private slots:
     void stopped_member_is_the_only_failure()
     {
         m_members.front().kill();
-        const QList<ProbeReport> down = test::reportsOf(tasksFor(m_quorum, m_port).first());
+        const QList<ProbeReport> down = test::runProbeTask(tasksFor(m_quorum, m_port).first());
         QCOMPARE(statesOf(down), u"failed skipped skipped"_s);
         QVERIFY(down.first().summary.contains(u"refuses the connection"_s));
         QVERIFY(waitUntil(m_quorum.at(1), ProbeStatus::Passed));
@@ -156,7 +156,7 @@ private slots:
         m_members.front().kill();
         m_members.back().kill();
         QVERIFY(waitUntil(m_quorum.at(1), ProbeStatus::Failed));
-        const QList<ProbeReport> alone = test::reportsOf(tasksFor(m_quorum, m_port).at(1));
+        const QList<ProbeReport> alone = test::runProbeTask(tasksFor(m_quorum, m_port).at(1));
         QCOMPARE(statesOf(alone), u"failed skipped skipped"_s);
         QVERIFY2(alone.first().summary.contains(u"has no quorum"_s),
                  qPrintable(alone.first().summary));
@@ -168,11 +168,12 @@ private slots:
         ZooKeeperServer server;
         QVERIFY2(server.start({1, port, {}, 0}), server.output().constData());
         QVERIFY(waitUntil(u"127.0.0.1"_s, ProbeStatus::Passed, port));
-        const QList<ProbeReport> asOnly = test::reportsOf(tasksFor({u"127.0.0.1"_s}, port).first());
+        const QList<ProbeReport> asOnly =
+            test::runProbeTask(tasksFor({u"127.0.0.1"_s}, port).first());
         QCOMPARE(statesOf(asOnly), u"passed passed passed"_s);
         QCOMPARE(test::reportOf(asOnly, u"role"_s).facts.value(u"mode"_s), u"standalone"_s);
         const QList<ProbeReport> asMember =
-            test::reportsOf(tasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());
+            test::runProbeTask(tasksFor({u"127.0.0.1"_s, u"127.0.0.2"_s}, port).first());
         QCOMPARE(statesOf(asMember), u"passed passed failed"_s);
         QVERIFY(test::reportOf(asMember, u"role"_s).summary.contains(u"runs standalone"_s));
     }
@@ -189,7 +190,7 @@ private slots:
         QElapsedTimer clock;
         clock.start();
         const QList<ProbeReport> reports =
-            test::reportsOf(tasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
+            test::runProbeTask(tasksFor({u"127.0.0.1"_s}, server.port()).first(), 600ms);
         QCOMPARE_LT(clock.elapsed(), 600 + 1000);
         QCOMPARE(statesOf(reports), u"failed skipped skipped"_s);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::textOf(reports)));
@@ -215,8 +216,8 @@ private:
     bool waitUntil(const QString &host, ProbeStatus status, int port = 0) const
     {
         const ProbeTask task = tasksFor({host}, port == 0 ? m_port : port).first();
-        return QTest::qWaitFor([&] { return test::reportsOf(task, 2s).first().status == status; },
-                               30'000);
+        return QTest::qWaitFor(
+            [&] { return test::runProbeTask(task, 2s).first().status == status; }, 30'000);
     }
 
     int m_port = 0;

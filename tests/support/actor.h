@@ -10,15 +10,15 @@
 
 namespace das::test {
 
-/// A server on 127.0.0.1 that plays a part to each connection.
-class Actor {
+/// A TCP server on 127.0.0.1 that runs a script for each connection, one connection at a time.
+class ScriptedServer {
 public:
-    using Part = std::function<void(Actor &, QTcpSocket &)>;
+    using Script = std::function<void(ScriptedServer &, QTcpSocket &)>;
 
-    explicit Actor(Part part) : m_part(std::move(part))
+    explicit ScriptedServer(Script script) : m_script(std::move(script))
     {
         std::promise<int> port;
-        std::future<int> isListening = port.get_future();
+        std::future<int> boundPort = port.get_future();
         m_thread = std::thread([this, &port] {
             QTcpServer server;
             server.listen(QHostAddress::LocalHost);
@@ -27,51 +27,52 @@ public:
                 if (!server.waitForNewConnection(20))
                     continue;
                 const std::unique_ptr<QTcpSocket> socket(server.nextPendingConnection());
-                m_part(*this, *socket);
-                hear(*socket, 0);
+                m_script(*this, *socket);
+                receive(*socket, 0);
                 socket->disconnectFromHost();
             }
         });
-        m_port = isListening.get();
+        m_port = boundPort.get();
     }
-    ~Actor()
+    ~ScriptedServer()
     {
         m_isStopping = true;
         m_thread.join();
     }
-    Actor(const Actor &) = delete;
-    Actor &operator=(const Actor &) = delete;
+    ScriptedServer(const ScriptedServer &) = delete;
+    ScriptedServer &operator=(const ScriptedServer &) = delete;
 
     int port() const { return m_port; }
     bool isStopping() const { return m_isStopping; }
-    /// Everything that clients said; for when no client is there any more.
-    QByteArray heard()
+    /// Stops the server and returns all bytes that clients sent. Call it after the clients are
+    /// done.
+    QByteArray receivedBytes()
     {
         m_isStopping = true;
         m_thread.join();
         m_thread = std::thread([] {});
-        return m_heard;
+        return m_receivedBytes;
     }
 
-    void say(QTcpSocket &socket, const QByteArray &bytes)
+    void send(QTcpSocket &socket, const QByteArray &bytes)
     {
         socket.write(bytes);
         while (socket.bytesToWrite() > 0 && socket.waitForBytesWritten(1000)) {
         }
     }
-    /// Waits for a packet; false where the client is gone.
-    bool hear(QTcpSocket &socket, int patienceMs = 3000)
+    /// Waits for data from the client and records it. Returns false on timeout or disconnection.
+    bool receive(QTcpSocket &socket, int timeoutMs = 3000)
     {
-        const bool said = socket.bytesAvailable() > 0 || socket.waitForReadyRead(patienceMs);
-        m_heard += socket.readAll();
-        return said;
+        const bool hasData = socket.bytesAvailable() > 0 || socket.waitForReadyRead(timeoutMs);
+        m_receivedBytes += socket.readAll();
+        return hasData;
     }
 
 private:
-    Part m_part;
+    Script m_script;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;
-    QByteArray m_heard;
+    QByteArray m_receivedBytes;
     std::thread m_thread;
 };
 

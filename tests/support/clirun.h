@@ -5,14 +5,14 @@
 
 namespace das::test {
 
-/// What a run of a verb left.
+/// The exit code, standard output and standard error of a `das-setup` command.
 struct CliRun {
     int exitCode = 0;
     QByteArray out;
     QByteArray err;
 };
 
-/// Runs `das-setup` in-process with these arguments and nothing on its input.
+/// Runs `das-setup` in the current process with `arguments` and an empty standard input.
 CliRun runVerb(const QStringList &arguments);
 
 } // namespace das::test

@@ -25,7 +25,9 @@ sockaddr_in loopback(int port)
 
 } // namespace
 
-CutProxy::CutProxy(int serverPort, int bytes, bool closes) : m_left(bytes), m_closes(closes)
+CutProxy::CutProxy(int serverPort, int byteLimit, bool closesAtLimit)
+    : m_remainingBytes(byteLimit),
+      m_closesAtLimit(closesAtLimit)
 {
     sockaddr_in address = loopback(0);
     socklen_t size = sizeof address;
@@ -49,8 +51,8 @@ void CutProxy::serve(int serverPort)
 {
     std::vector<std::thread> connections;
     while (!m_isStopping) {
-        pollfd waiting{m_listener, POLLIN, 0};
-        if (::poll(&waiting, 1, 20) <= 0)
+        pollfd pollRequest{m_listener, POLLIN, 0};
+        if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
         const int client = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
         const int server = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -58,7 +60,7 @@ void CutProxy::serve(int serverPort)
         if (::connect(server, reinterpret_cast<const sockaddr *>(&address), sizeof address) != 0)
             qWarning("the server behind the proxy does not answer");
         connections.emplace_back([this, client, server] {
-            pass(client, server);
+            forward(client, server);
             ::close(client);
             ::close(server);
         });
@@ -67,28 +69,29 @@ void CutProxy::serve(int serverPort)
         connection.join();
 }
 
-void CutProxy::pass(int client, int server)
+void CutProxy::forward(int client, int server)
 {
     char buffer[4096];
     while (!m_isStopping) {
-        pollfd waiting[2] = {{client, POLLIN, 0}, {server, short(m_left > 0 ? POLLIN : 0), 0}};
-        if (::poll(waiting, 2, 20) <= 0)
+        pollfd pollRequest[2] = {{client, POLLIN, 0},
+                                 {server, short(m_remainingBytes > 0 ? POLLIN : 0), 0}};
+        if (::poll(pollRequest, 2, 20) <= 0)
             continue;
-        if (waiting[0].revents != 0) {
+        if (pollRequest[0].revents != 0) {
             const ssize_t count = ::recv(client, buffer, sizeof buffer, 0);
             if (count <= 0)
                 return;
             ::send(server, buffer, size_t(count), MSG_NOSIGNAL);
         }
-        if ((waiting[1].revents & POLLIN) != 0) {
-            const int most = std::min<int>(sizeof buffer, std::max<int>(1, m_left));
-            const ssize_t count = ::recv(server, buffer, size_t(most), 0);
+        if ((pollRequest[1].revents & POLLIN) != 0) {
+            const int maxBytes = std::min<int>(sizeof buffer, std::max<int>(1, m_remainingBytes));
+            const ssize_t count = ::recv(server, buffer, size_t(maxBytes), 0);
             if (count <= 0)
                 return;
             ::send(client, buffer, size_t(count), MSG_NOSIGNAL);
-            m_left -= int(count);
+            m_remainingBytes -= int(count);
         }
-        if (m_closes && m_left <= 0)
+        if (m_closesAtLimit && m_remainingBytes <= 0)
             return;
     }
 }

@@ -5,11 +5,13 @@
 
 namespace das::test {
 
-/// Stands before a server of 127.0.0.1 and lets only so many bytes of it through, over all
-/// connections; afterwards it falls silent or closes.
+/// A TCP proxy for a server on 127.0.0.1 that cuts off the server's responses.
+///
+/// The proxy forwards `byteLimit` bytes from the server, counted over all connections. It then
+/// closes the connections if `closesAtLimit` is true, and otherwise stops responding.
 class CutProxy {
 public:
-    CutProxy(int serverPort, int bytes, bool closes);
+    CutProxy(int serverPort, int byteLimit, bool closesAtLimit);
     ~CutProxy();
     CutProxy(const CutProxy &) = delete;
     CutProxy &operator=(const CutProxy &) = delete;
@@ -18,10 +20,10 @@ public:
 
 private:
     void serve(int serverPort);
-    void pass(int client, int server);
+    void forward(int client, int server);
 
-    std::atomic<int> m_left;
-    bool m_closes;
+    std::atomic<int> m_remainingBytes;
+    bool m_closesAtLimit;
     int m_listener = -1;
     int m_port = 0;
     std::atomic<bool> m_isStopping = false;

@@ -22,8 +22,8 @@ const QMap<QString, EditVerb> kVerbs{{u"set"_s, EditVerb::Set},
                                      {u"set-children"_s, EditVerb::SetChildren},
                                      {u"java-option"_s, EditVerb::JavaOption}};
 
-/// {U+0041} stands for a character that cannot be seen in the file.
-QString withCharacters(QString text)
+/// Replaces escapes such as {U+0041}, which test files use for invisible characters.
+QString expandCharacterEscapes(QString text)
 {
     static const QRegularExpression character(u"\\{U\\+([0-9A-F]+)\\}"_s);
     for (QRegularExpressionMatch match = character.match(text); match.hasMatch();
@@ -34,18 +34,18 @@ QString withCharacters(QString text)
     return text;
 }
 
-/// The headers and sections of one file.
+/// Builds an EditCase from the headers and sections of one test file.
 struct CaseReader {
-    EditCase read;
+    EditCase testCase;
     QString encoding = u"UTF-8"_s;
     bool hasCrlf = false;
     bool hasByteOrderMark = false;
     bool hasFinalNewline = true;
     QString problem;
 
-    QByteArray bytesOf(QString text) const
+    QByteArray encodeSection(QString text) const
     {
-        text = withCharacters(text);
+        text = expandCharacterEscapes(text);
         if (!hasFinalNewline)
             text.chop(1);
         if (hasCrlf)
@@ -56,7 +56,7 @@ struct CaseReader {
         return encoder(text);
     }
 
-    void takeOp(const QString &text)
+    void parseOperation(const QString &text)
     {
         const QString verb = text.section(u' ', 0, 0);
         const QString rest = text.section(u' ', 1);
@@ -64,23 +64,23 @@ struct CaseReader {
         EditOp op;
         op.id = u"case"_s;
         op.verb = kVerbs.value(verb);
-        op.location = withCharacters(equals < 0 ? rest : rest.first(equals));
-        op.value = equals < 0 ? QString() : withCharacters(rest.sliced(equals + 3));
+        op.location = expandCharacterEscapes(equals < 0 ? rest : rest.first(equals));
+        op.value = equals < 0 ? QString() : expandCharacterEscapes(rest.sliced(equals + 3));
         if (!kVerbs.contains(verb))
             problem = u"unknown verb "_s + verb;
-        read.ops.append(op);
+        testCase.ops.append(op);
     }
 
-    void takeHeader(const QString &name, const QString &value)
+    void parseHeader(const QString &name, const QString &value)
     {
         if (name == "kind"_L1 && kKinds.contains(value))
-            read.kind = kKinds.value(value);
+            testCase.kind = kKinds.value(value);
         else if (name == "op"_L1)
-            takeOp(value);
-        else if (name == "after"_L1 && !read.ops.isEmpty())
-            read.ops.last().insertAfter = value;
+            parseOperation(value);
+        else if (name == "after"_L1 && !testCase.ops.isEmpty())
+            testCase.ops.last().insertAfter = value;
         else if (name == "error"_L1)
-            read.error = value;
+            testCase.error = value;
         else if (name == "encoding"_L1)
             encoding = value;
         else if (name == "eol"_L1 && value == "crlf"_L1)
@@ -93,16 +93,16 @@ struct CaseReader {
             problem = u"unknown header "_s + name;
     }
 
-    void takeSection(const QString &name, const QString &text)
+    void parseSection(const QString &name, const QString &text)
     {
-        if (name == "value"_L1 && !read.ops.isEmpty())
-            read.ops.last().value = withCharacters(text.chopped(1));
-        else if (name == "item"_L1 && !read.ops.isEmpty())
-            read.ops.last().items.append(text.chopped(1));
+        if (name == "value"_L1 && !testCase.ops.isEmpty())
+            testCase.ops.last().value = expandCharacterEscapes(text.chopped(1));
+        else if (name == "item"_L1 && !testCase.ops.isEmpty())
+            testCase.ops.last().items.append(text.chopped(1));
         else if (name == "before"_L1)
-            read.before = bytesOf(text);
+            testCase.before = encodeSection(text);
         else if (name == "after"_L1)
-            read.after = bytesOf(text);
+            testCase.after = encodeSection(text);
         else
             problem = u"unknown section "_s + name;
     }
@@ -120,27 +120,27 @@ Result<EditCase> readEditCase(const QString &path)
     lines.removeLast();
     QString section;
     QString body;
-    const auto finish = [&] {
+    const auto finishSection = [&] {
         if (!section.isEmpty())
-            reader.takeSection(section, body);
+            reader.parseSection(section, body);
     };
     for (const QString &line : std::as_const(lines)) {
         if (line.startsWith("--- "_L1)) {
-            finish();
+            finishSection();
             section = line.sliced(4);
             body.clear();
         } else if (!section.isEmpty()) {
             body += line + u'\n';
         } else {
-            reader.takeHeader(line.section(u": "_s, 0, 0), line.section(u": "_s, 1));
+            reader.parseHeader(line.section(u": "_s, 0, 0), line.section(u": "_s, 1));
         }
     }
-    finish();
-    if (reader.read.ops.isEmpty() || section.isEmpty())
+    finishSection();
+    if (reader.testCase.ops.isEmpty() || section.isEmpty())
         reader.problem = u"no op, or nothing to edit"_s;
     if (!reader.problem.isEmpty())
         return fail(reader.problem, path);
-    return reader.read;
+    return reader.testCase;
 }
 
 Result<SourceText> applyOps(DocumentKind kind, const SourceText &source, const QList<EditOp> &ops)

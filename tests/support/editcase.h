@@ -10,19 +10,20 @@
 
 namespace das::test {
 
-/// One file of tests/data/edits; its lines are explained in the README beside them.
+/// A test case from tests/data/edits. The README in that folder describes the file format.
 struct EditCase {
     DocumentKind kind = DocumentKind::Xml;
-    QList<EditOp> ops; ///< folded: each one sees what the one before left
-    QString error;     ///< part of the expected error; empty: none
+    QList<EditOp> ops; ///< The edits in order; each is applied to the result of the previous edit.
+    QString error;     ///< A substring of the expected error; empty if the edits must succeed.
     QByteArray before;
-    std::optional<QByteArray> after; ///< nothing: no op may touch the text
+    std::optional<QByteArray> after; ///< The expected result; unset if the text must not change.
 };
 
-/// Fails on headers and sections that it does not know.
+/// Parses a test case. Fails if the file is unreadable, has an unknown header, section or verb, or
+/// lacks an operation or a section.
 Result<EditCase> readEditCase(const QString &path);
 
-/// Plans and makes the ops one after the other.
+/// Plans and applies `ops` in order. Fails with the error of the first operation that fails.
 Result<SourceText> applyOps(DocumentKind kind, const SourceText &source, const QList<EditOp> &ops);
 
 } // namespace das::test

@@ -10,7 +10,7 @@
 
 namespace das::test {
 
-/// A pack with some files replaced.
+/// An in-memory view of a product pack in which a test can replace or hide files.
 class EditedPack final : public PackSource {
 public:
     EditedPack(const PackSource &pack, QString home) : m_pack(pack), m_home(std::move(home)) {}
@@ -40,24 +40,25 @@ private:
     QString m_home;
 };
 
-/// What homes are configured with.
+/// The passwords that the installation folders in Homes are configured with.
 inline const Secrets kHomeSecrets{
     {kDatabasePasswordName, QStringLiteral("db-secret")},
     {QStringLiteral("connections.metrics.password"), QStringLiteral("db-secret")},
     {kSvnPasswordName, QStringLiteral("svn-secret")}};
 
-/// The homes of a plan, configured.
+/// In-memory installation folders for all nodes of a plan, configured according to the plan.
 struct Homes {
-    /// `called` tells plans of one product and pattern apart.
-    explicit Homes(const ClusterPlan &from, const QString &called = {})
-        : plan(from),
-          name(called),
-          pack(from.product)
+    /// `variantName` is part of the cache key, so different plans for one product need different
+    /// names.
+    explicit Homes(const ClusterPlan &clusterPlan, const QString &variantName = {})
+        : plan(clusterPlan),
+          name(variantName),
+          pack(clusterPlan.product)
     {
         opened.profile = profileById(plan.product);
         for (const NodePlan &node : plan.nodes) {
             auto home = std::make_unique<EditedPack>(pack, node.home);
-            home->files = configured(node);
+            home->files = configuredFiles(node);
             edited.append(home.get());
             opened.homes.push_back({node.home, std::move(home)});
         }
@@ -68,43 +69,44 @@ struct Homes {
         return edited[node]->read(path)->value().bytes;
     }
 
-    /// Replaces the first match, which must be there.
-    void edit(qsizetype node, const QString &path, const QString &pattern, const QString &after)
+    /// Replaces the first match of `pattern` in one node's file. Aborts if nothing matches.
+    void edit(qsizetype node, const QString &path, const QString &pattern,
+              const QString &replacement)
     {
         QString text = QString::fromLatin1(bytes(node, path));
         const QRegularExpressionMatch match = QRegularExpression(pattern).match(text);
         if (!match.hasMatch())
             qFatal("%s has no %s", qPrintable(path), qPrintable(pattern));
-        text.replace(match.capturedStart(), match.capturedLength(), after);
+        text.replace(match.capturedStart(), match.capturedLength(), replacement);
         edited[node]->files.insert(path, text.toLatin1());
     }
 
-    /// Replaces every match in all homes; `%n` in `after` is the number of the node. There must be
-    /// one.
-    void editAll(const QString &path, const QString &pattern, const QString &after)
+    /// Replaces every match of `pattern` on all nodes. `%n` in `replacement` becomes the node's
+    /// number, starting at 1. Aborts if a node's file does not change.
+    void editAll(const QString &path, const QString &pattern, const QString &replacement)
     {
         for (qsizetype node = 0; node < edited.size(); ++node) {
             const QString text = QString::fromLatin1(bytes(node, path));
             const QString changed = QString(text).replace(
                 QRegularExpression(pattern),
-                QString(after).replace(QStringLiteral("%n"), QString::number(node + 1)));
+                QString(replacement).replace(QStringLiteral("%n"), QString::number(node + 1)));
             if (changed == text)
                 qFatal("%s has no %s", qPrintable(path), qPrintable(pattern));
             edited[node]->files.insert(path, changed.toLatin1());
         }
     }
 
-    /// What the plan makes of a home as it is now.
+    /// Computes the changes that the plan would make to the current files of `node`.
     Result<NodeChanges> changes(qsizetype node, const Secrets &secrets = kHomeSecrets) const
     {
         return computeChanges(*opened.profile, plan, plan.nodes[node], secrets, *edited[node]);
     }
 
-    /// The files that configure a node. They are computed once for all tests.
-    QMap<QString, QByteArray> configured(const NodePlan &node) const
+    /// Returns the configured files of `node`, keyed by path. The result is cached for all tests.
+    QMap<QString, QByteArray> configuredFiles(const NodePlan &node) const
     {
-        static QMap<QString, QMap<QString, QByteArray>> known;
-        QMap<QString, QByteArray> &files = known[name + plan.product + u'/' + node.id];
+        static QMap<QString, QMap<QString, QByteArray>> cache;
+        QMap<QString, QByteArray> &files = cache[name + plan.product + u'/' + node.id];
         if (!files.isEmpty())
             return files;
         const auto changes = computeChanges(*opened.profile, plan, node, kHomeSecrets, pack);

@@ -18,13 +18,14 @@ bool hasOneValue(EditVerb verb)
     return verb == EditVerb::Set || verb == EditVerb::Uncomment || verb == EditVerb::JavaOption;
 }
 
-/// Where the character at `offset` begins in the bytes of the file.
+/// Returns the byte offset in the encoded file of the character at `offset`.
 qsizetype byteOffset(const SourceText &source, qsizetype offset)
 {
     return source.withEdits({{{offset, source.text().size()}, {}}})->bytes().size();
 }
 
-bool isRestKept(const SourceText &source, const SourceText &edited, QList<TextEdit> edits)
+bool areOtherBytesUnchanged(const SourceText &source, const SourceText &edited,
+                            QList<TextEdit> edits)
 {
     std::stable_sort(edits.begin(), edits.end(), [](const TextEdit &a, const TextEdit &b) {
         return a.span.begin < b.span.begin;
@@ -32,20 +33,20 @@ bool isRestKept(const SourceText &source, const SourceText &edited, QList<TextEd
     edits.append(TextEdit{{source.text().size(), source.text().size()}, {}});
     const QByteArray before = source.bytes();
     const QByteArray after = edited.bytes();
-    qsizetype done = 0;
-    qsizetype moved = 0; // characters by which the rest stands further behind
+    qsizetype position = 0;
+    qsizetype shift = 0; // The number of characters by which earlier edits shifted the text.
     for (const TextEdit &edit : std::as_const(edits)) {
-        const qsizetype begin = byteOffset(source, done);
+        const qsizetype begin = byteOffset(source, position);
         const qsizetype size = byteOffset(source, edit.span.begin) - begin;
-        if (before.mid(begin, size) != after.mid(byteOffset(edited, done + moved), size))
+        if (before.mid(begin, size) != after.mid(byteOffset(edited, position + shift), size))
             return false;
-        done = edit.span.end;
-        moved += edit.replacement.size() - (edit.span.end - edit.span.begin);
+        position = edit.span.end;
+        shift += edit.replacement.size() - (edit.span.end - edit.span.begin);
     }
-    return edited.text().size() == source.text().size() + moved;
+    return edited.text().size() == source.text().size() + shift;
 }
 
-/// What a properties file says besides the key of the op.
+/// Returns all "key=value" entries of a properties file except the entry that `op` edits.
 QStringList otherProperties(const SourceText &source, const EditOp &op)
 {
     QStringList values;
@@ -56,7 +57,7 @@ QStringList otherProperties(const SourceText &source, const EditOp &op)
     return values;
 }
 
-/// What an XML file says, comments included, besides the place that the op sets.
+/// Returns all names, values and comments of an XML file except the value that `op` sets.
 QStringList otherXmlValues(const SourceText &source, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
@@ -80,7 +81,7 @@ QStringList otherXmlValues(const SourceText &source, const EditOp &op)
     return values;
 }
 
-/// The values that the op may not change, as far as there is a reader for them.
+/// Returns the values that `op` must not change. The list is empty for unsupported kinds of edit.
 QStringList otherValues(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     if (kind == DocumentKind::Properties)
@@ -90,7 +91,7 @@ QStringList otherValues(DocumentKind kind, const SourceText &source, const EditO
     return {};
 }
 
-/// An element of a file or a fragment.
+/// Refers to an element of an XML file or XML fragment.
 struct Element {
     const XmlIndex &index;
     int id;
@@ -98,39 +99,41 @@ struct Element {
     const XmlElement &value() const { return index.element(id); }
 };
 
-/// Whether the element has all that is wanted: attributes, the text of a leaf, children.
-bool says(const Element &there, const Element &wanted)
+/// Returns whether `actual` has the name, attributes, leaf text and children of `expected`.
+bool matchesElement(const Element &actual, const Element &expected)
 {
-    const XmlElement &element = wanted.value();
+    const XmlElement &element = expected.value();
     const bool isText = element.children.isEmpty() && !element.text.trimmed().isEmpty();
-    const auto hasAttribute = [&there](const XmlAttribute &each) {
-        const XmlAttribute *found = there.value().attribute(each.name);
-        return found != nullptr && found->value == each.value;
+    const auto hasAttribute = [&actual](const XmlAttribute &item) {
+        const XmlAttribute *found = actual.value().attribute(item.name);
+        return found != nullptr && found->value == item.value;
     };
     const auto hasChild = [&](int id) {
-        return std::ranges::any_of(there.value().children, [&](int child) {
-            return says({there.index, child}, {wanted.index, id});
+        return std::ranges::any_of(actual.value().children, [&](int child) {
+            return matchesElement({actual.index, child}, {expected.index, id});
         });
     };
-    return there.value().name == element.name && (!isText || there.value().text == element.text) &&
+    return actual.value().name == element.name &&
+           (!isText || actual.value().text == element.text) &&
            std::ranges::all_of(element.attributes, hasAttribute) &&
            std::ranges::all_of(element.children, hasChild);
 }
 
-/// Whether the element that the op is about says what its fragments say.
-bool saysFragments(const SourceText &edited, const EditOp &op)
+/// Returns whether the element that `op` edits contains the XML fragments of `op`.
+bool containsFragments(const SourceText &edited, const EditOp &op)
 {
     const Result<XmlPath> path = parseXmlPath(op.location);
     const Result<XmlIndex> index = XmlIndex::build(edited);
     const int target = path && index ? index->find(*path).value(0, -1) : -1;
     if (target < 0)
         return false;
-    const bool isOne = op.verb == EditVerb::Ensure;
-    const QList<int> elements = isOne ? QList<int>{target} : index->element(target).children;
-    const QStringList fragments = isOne ? QStringList{op.value} : op.items;
+    const bool isSingleElement = op.verb == EditVerb::Ensure;
+    const QList<int> elements =
+        isSingleElement ? QList<int>{target} : index->element(target).children;
+    const QStringList fragments = isSingleElement ? QStringList{op.value} : op.items;
     return std::ranges::equal(elements, fragments, [&](int element, const QString &fragment) {
-        const Result<XmlFile> wanted = parseFragment(fragment, edited.file());
-        return wanted && says({*index, element}, {wanted->index, 0});
+        const Result<XmlFile> expected = parseFragment(fragment, edited.file());
+        return expected && matchesElement({*index, element}, {expected->index, 0});
     });
 }
 
@@ -140,34 +143,34 @@ bool isReadBack(DocumentKind kind, const SourceText &edited, const EditOp &op)
     return value && *value == op.value;
 }
 
-bool isDone(DocumentKind kind, const SourceText &edited, const EditOp &op)
+bool isIdempotent(DocumentKind kind, const SourceText &edited, const EditOp &op)
 {
     const Result<QList<TextEdit>> again = planEdit(kind, edited, op);
     return again && again->isEmpty();
 }
 
-/// Whether the edited text knows its elements as if it had been read anew.
-bool isIndexRight(const SourceText &edited, const SourceText &decoded)
+/// Returns whether the XML index of the edited text equals the index of a freshly parsed copy.
+bool isIndexConsistent(const SourceText &edited, const SourceText &decoded)
 {
-    const Result<XmlIndex> known = XmlIndex::build(edited);
-    const Result<XmlIndex> read = XmlIndex::build(decoded);
-    return known && read && known->elements() == read->elements() &&
-           known->marks() == read->marks();
+    const Result<XmlIndex> updatedIndex = XmlIndex::build(edited);
+    const Result<XmlIndex> freshIndex = XmlIndex::build(decoded);
+    return updatedIndex && freshIndex && updatedIndex->elements() == freshIndex->elements() &&
+           updatedIndex->marks() == freshIndex->marks();
 }
 
-QString brokenLaw(DocumentKind kind, const SourceText &source, const SourceText &edited,
-                  const EditOp &op)
+QString violatedInvariant(DocumentKind kind, const SourceText &source, const SourceText &edited,
+                          const EditOp &op)
 {
     const Result<SourceText> decoded = decodeDocument(kind, edited.bytes(), source.file());
     if (!decoded)
         return u"the result cannot be read: "_s + decoded.error().message;
     if (decoded->text() != edited.text())
         return u"the result is read as another text"_s;
-    if (kind == DocumentKind::Xml && !isIndexRight(edited, *decoded))
+    if (kind == DocumentKind::Xml && !isIndexConsistent(edited, *decoded))
         return u"the elements of the result are not where they are thought to be"_s;
-    if (!(hasOneValue(op.verb) ? isReadBack(kind, edited, op) : saysFragments(edited, op)))
+    if (!(hasOneValue(op.verb) ? isReadBack(kind, edited, op) : containsFragments(edited, op)))
         return u"what was set is not read back"_s;
-    if (!isDone(kind, edited, op))
+    if (!isIdempotent(kind, edited, op))
         return u"a second time changes again"_s;
     if (otherValues(kind, source, op) != otherValues(kind, edited, op))
         return u"another value is changed"_s;
@@ -184,9 +187,9 @@ CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditO
     const Result<SourceText> edited = source.withEdits(*edits);
     if (!edited)
         return {edited, u"what is planned cannot be made: "_s + edited.error().message};
-    if (!isRestKept(source, *edited, *edits))
+    if (!areOtherBytesUnchanged(source, *edited, *edits))
         return {edited, u"bytes outside of the planned spans are changed"_s};
-    return {edited, brokenLaw(kind, source, *edited, op)};
+    return {edited, violatedInvariant(kind, source, *edited, op)};
 }
 
 XmlPath pathTo(const XmlIndex &index, int id)
@@ -195,11 +198,11 @@ XmlPath pathTo(const XmlIndex &index, int id)
         return !value.contains(u'\'') || !value.contains(u'"');
     };
     XmlPath path;
-    for (int at = id; at >= 0; at = index.element(at).parent) {
-        const XmlElement &element = index.element(at);
+    for (int ancestor = id; ancestor >= 0; ancestor = index.element(ancestor).parent) {
+        const XmlElement &element = index.element(ancestor);
         XmlStep step{element.name, {}};
         for (const XmlAttribute &attribute : element.attributes) {
-            if (isUsable(attribute.value) && at != id)
+            if (isUsable(attribute.value) && ancestor != id)
                 step.predicates.append(
                     {XmlPredicate::Subject::Attribute, attribute.name, attribute.value});
         }
@@ -216,7 +219,7 @@ XmlPath pathTo(const XmlIndex &index, int id)
 XmlPath withoutChildren(XmlPath path)
 {
     path.steps.last().predicates.removeIf(
-        [](const XmlPredicate &each) { return each.subject == XmlPredicate::Subject::Child; });
+        [](const XmlPredicate &item) { return item.subject == XmlPredicate::Subject::Child; });
     return path;
 }
 

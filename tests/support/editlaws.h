@@ -7,24 +7,24 @@
 
 namespace das::test {
 
-/// What came of an edit.
+/// The result of checkedEdit().
 struct CheckedEdit {
-    Result<SourceText> edited; ///< why the edit was refused, which may be right
-    QString brokenLaw;         ///< what should hold and does not; empty: all is well
+    Result<SourceText> edited; ///< The edited text, or the possibly valid reason for a refusal.
+    QString violatedInvariant; ///< Describes the violated invariant; empty if all invariants hold.
 };
 
-/// Makes the edit, and looks whether it keeps to the laws of every edit:
-///   - outside of the planned spans no byte is another;
-///   - what was set is read back, and all other values are what they were;
-///   - the result decodes as a file of its kind, to the text that was written, and its elements
-///     stand where they are thought to be;
-///   - there is nothing to do a second time.
+/// Applies `op` and checks the invariants that hold for every edit:
+/// - No byte outside the planned spans changes.
+/// - The new value can be read back, and all other values are unchanged.
+/// - The result decodes to the text that was written, and its XML index matches a fresh parse.
+/// - Applying the edit a second time changes nothing.
 CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
-/// A path to the element that tells it from its likes, as far as predicates can.
+/// Returns a path to the element `id`, with predicates that distinguish it from similar elements.
 XmlPath pathTo(const XmlIndex &index, int id);
 
-/// The same place, not told by the children that it has, for edits that change those.
+/// Returns `path` without the child predicates of its last step, for edits that change the
+/// children.
 XmlPath withoutChildren(XmlPath path);
 
 } // namespace das::test

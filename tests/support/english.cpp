@@ -1,12 +1,12 @@
-// The plural forms of English are a translation, as those of any language.
+// Tests load the English translation, because it provides the English plural forms.
 #include "support/languages.h"
 
 #include <QCoreApplication>
 #include <QLocale>
 
-static void speakEnglish()
+static void useEnglishLocale()
 {
     das::useLanguage(QStringLiteral("en"));
     QLocale::setDefault(QLocale::c());
 }
-Q_COREAPP_STARTUP_FUNCTION(speakEnglish)
+Q_COREAPP_STARTUP_FUNCTION(useEnglishLocale)

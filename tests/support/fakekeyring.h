@@ -8,41 +8,43 @@
 
 namespace das::test {
 
-/// A keyring in memory that answers from the event loop, as a real one does.
+/// An in-memory keyring that replies from the event loop, like a real keyring.
 class FakeKeyring : public Keyring {
 public:
     void read(const QString &key, const Callback &done) override
     {
         ++reads;
-        const bool isThere = entries.contains(key);
-        answer(done, {isThere ? KeyringReply::Done : KeyringReply::Absent, entries.value(key)});
+        const bool hasEntry = entries.contains(key);
+        replyLater(done,
+                   {hasEntry ? KeyringReply::Done : KeyringReply::Absent, entries.value(key)});
     }
     void write(const QString &key, const QString &password, const Callback &done) override
     {
         if (refusal == KeyringReply::Done)
             entries.insert(key, password);
-        answer(done, {KeyringReply::Done, {}});
+        replyLater(done, {KeyringReply::Done, {}});
     }
     void remove(const QString &key, const Callback &done) override
     {
         if (refusal == KeyringReply::Done)
             entries.remove(key);
-        answer(done, {KeyringReply::Done, {}});
+        replyLater(done, {KeyringReply::Done, {}});
     }
 
     QMap<QString, QString> entries;
-    KeyringReply::Kind refusal = KeyringReply::Done; ///< else the answer to everything
+    /// Set this to a value other than Done to make every request fail with that reply.
+    KeyringReply::Kind refusal = KeyringReply::Done;
     int reads = 0;
 
 private:
-    void answer(const Callback &done, KeyringReply said)
+    void replyLater(const Callback &done, KeyringReply reply)
     {
         if (refusal != KeyringReply::Done)
-            said = {refusal, {}};
-        QTimer::singleShot(0, &m_life, [done, said] { done(said); });
+            reply = {refusal, {}};
+        QTimer::singleShot(0, &m_context, [done, reply] { done(reply); });
     }
 
-    QObject m_life;
+    QObject m_context;
 };
 
 } // namespace das::test

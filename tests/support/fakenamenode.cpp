@@ -23,8 +23,8 @@ namespace {
 using google::protobuf::MessageLite;
 using google::protobuf::io::CodedInputStream;
 
-constexpr int kContextCall = -3;
-constexpr int kFailedGreetingCall = -1;
+constexpr int kContextCallId = -3;
+constexpr int kFailedHandshakeCallId = -1;
 constexpr int kIpcVersion = 9;
 constexpr int kError = 1;
 constexpr int kFatal = 2;
@@ -33,12 +33,12 @@ constexpr int kVersionMismatch = 14;
 constexpr int kUnauthorized = 15;
 constexpr int kApplicationError = 1;
 
-QByteArray bytesOf(const MessageLite &message)
+QByteArray serialize(const MessageLite &message)
 {
     return QByteArray::fromStdString(message.SerializeAsString());
 }
 
-QByteArray delimited(const QByteArray &message)
+QByteArray withLengthPrefix(const QByteArray &message)
 {
     uint8_t size[5];
     uint8_t *end = google::protobuf::io::CodedOutputStream::WriteVarint32ToArray(
@@ -46,7 +46,7 @@ QByteArray delimited(const QByteArray &message)
     return QByteArray(reinterpret_cast<const char *>(size), end - size) + message;
 }
 
-/// What stands after its length in the stream.
+/// Reads a message that is prefixed with its varint length. Returns false if it is incomplete.
 bool readDelimited(CodedInputStream &stream, std::string &message)
 {
     uint32_t size = 0;
@@ -82,16 +82,16 @@ bool sendFailure(int connection, int callId, int status, int detail, const char 
     header.set_exception_class(exception);
     header.set_error_message(message);
     header.set_error_detail(detail);
-    return sendFrame(connection, delimited(bytesOf(header)));
+    return sendFrame(connection, withLengthPrefix(serialize(header)));
 }
 
-/// Exactly that many bytes, or none where the connection ended.
+/// Reads exactly `size` bytes. Returns an empty array if the connection ends or the server stops.
 QByteArray receive(int connection, qsizetype size, const std::atomic<bool> &isStopping)
 {
     QByteArray bytes;
     while (bytes.size() < size && !isStopping) {
-        pollfd waiting{connection, POLLIN, 0};
-        if (::poll(&waiting, 1, 20) <= 0)
+        pollfd pollRequest{connection, POLLIN, 0};
+        if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
         char buffer[4096];
         const ssize_t count = ::recv(
@@ -127,20 +127,20 @@ QByteArray listingReply(const QByteArray &request)
         fillStatus(*reply.mutable_listing()->add_files(), "readme.txt", false);
     }
     reply.mutable_listing()->set_remaining(0);
-    return bytesOf(reply);
+    return serialize(reply);
 }
 
 QByteArray fileReply(const QByteArray &request, const FakeNameNode::Setup &setup)
 {
     wire::PathRequest path;
     wire::FileStatusReply reply;
-    const bool isRead = path.ParseFromString(request.toStdString());
+    const bool isParsed = path.ParseFromString(request.toStdString());
     const bool isFolder = path.path() == "/" || (path.path() == "/_data" && setup.hasDataFolder);
-    if (isRead && (isFolder || path.path() == "/readme.txt"))
+    if (isParsed && (isFolder || path.path() == "/readme.txt"))
         fillStatus(*reply.mutable_file(), "", isFolder);
     if (isFolder)
         reply.mutable_file()->mutable_permission()->set_mode(setup.mode);
-    return bytesOf(reply);
+    return serialize(reply);
 }
 
 } // namespace
@@ -181,25 +181,25 @@ QByteArray FakeNameNode::user() const
 
 void FakeNameNode::serve()
 {
-    std::vector<std::thread> talks;
+    std::vector<std::thread> connectionThreads;
     while (!m_isStopping) {
-        pollfd waiting{m_listener, POLLIN, 0};
-        if (::poll(&waiting, 1, 20) <= 0)
+        pollfd pollRequest{m_listener, POLLIN, 0};
+        if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
         const int connection = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
         if (connection >= 0)
-            talks.emplace_back([this, connection] {
-                talk(connection);
+            connectionThreads.emplace_back([this, connection] {
+                handleConnection(connection);
                 ::close(connection);
             });
     }
-    for (std::thread &talk : talks)
-        talk.join();
+    for (std::thread &handleConnection : connectionThreads)
+        handleConnection.join();
 }
 
-void FakeNameNode::talk(int connection)
+void FakeNameNode::handleConnection(int connection)
 {
-    if (m_setup.state == State::Mute) {
+    if (m_setup.state == State::HttpServer) {
         QByteArray line;
         while (!line.endsWith('\n')) {
             const QByteArray next = receive(connection, 1, m_isStopping);
@@ -210,27 +210,27 @@ void FakeNameNode::talk(int connection)
         sendAll(connection, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
         return;
     }
-    if (!greet(connection))
+    if (!acceptHandshake(connection))
         return;
     while (true) {
-        const QByteArray head = receive(connection, 4, m_isStopping);
-        if (head.isEmpty())
+        const QByteArray lengthPrefix = receive(connection, 4, m_isStopping);
+        if (lengthPrefix.isEmpty())
             return;
         const QByteArray frame =
-            receive(connection, qFromBigEndian<qint32>(head.constData()), m_isStopping);
-        if (frame.isEmpty() || !answer(connection, frame))
+            receive(connection, qFromBigEndian<qint32>(lengthPrefix.constData()), m_isStopping);
+        if (frame.isEmpty() || !handleCall(connection, frame))
             return;
     }
 }
 
-bool FakeNameNode::greet(int connection)
+bool FakeNameNode::acceptHandshake(int connection)
 {
-    const QByteArray hello = receive(connection, 7, m_isStopping);
-    if (!hello.startsWith("hrpc"))
+    const QByteArray handshake = receive(connection, 7, m_isStopping);
+    if (!handshake.startsWith("hrpc"))
         return false;
-    const QByteArray version = QByteArray::number(hello.at(4));
+    const QByteArray version = QByteArray::number(handshake.at(4));
     if (m_setup.state == State::OldVersion) {
-        // As Hadoop 1 writes it: call, status, class and message with their lengths.
+        // Hadoop 1 replies with the call ID, the status, and the length-prefixed class and message.
         const QByteArray exception("org.apache.hadoop.ipc.RPC$VersionMismatch");
         const QByteArray message =
             "Server IPC version 4 cannot communicate with client version " + version;
@@ -239,23 +239,23 @@ bool FakeNameNode::greet(int connection)
                                 bigEndian(qint32(message.size())) + message);
         return false;
     }
-    if (hello.at(4) != kIpcVersion) {
-        sendFailure(connection, kFailedGreetingCall, kFatal, kVersionMismatch,
+    if (handshake.at(4) != kIpcVersion) {
+        sendFailure(connection, kFailedHandshakeCallId, kFatal, kVersionMismatch,
                     "org.apache.hadoop.ipc.RPC$VersionMismatch",
                     "Server IPC version 9 cannot communicate with client version " +
                         version.toStdString());
         return false;
     }
-    if (m_setup.state == State::KerberosOnly && hello.at(6) == 0) {
-        sendFailure(connection, kFailedGreetingCall, kFatal, kUnauthorized,
+    if (m_setup.state == State::KerberosOnly && handshake.at(6) == 0) {
+        sendFailure(connection, kFailedHandshakeCallId, kFatal, kUnauthorized,
                     "org.apache.hadoop.security.AccessControlException",
                     "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]");
         return false;
     }
-    return hello.at(6) == 0;
+    return handshake.at(6) == 0;
 }
 
-bool FakeNameNode::answer(int connection, const QByteArray &frame)
+bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
 {
     CodedInputStream stream(reinterpret_cast<const uint8_t *>(frame.constData()),
                             int(frame.size()));
@@ -264,12 +264,12 @@ bool FakeNameNode::answer(int connection, const QByteArray &frame)
     if (!readDelimited(stream, bytes) || !header.ParseFromString(bytes) ||
         header.client_id().size() != 16 || !readDelimited(stream, bytes))
         return false;
-    if (header.call_id() == kContextCall) {
+    if (header.call_id() == kContextCallId) {
         das::wire::RpcConnectionContext context;
-        const bool isGood = context.ParseFromString(bytes) && !context.protocol().empty();
+        const bool isValid = context.ParseFromString(bytes) && !context.protocol().empty();
         const std::lock_guard lock(m_mutex);
         m_user = QByteArray::fromStdString(context.user().effective_user());
-        return isGood;
+        return isValid;
     }
     das::wire::RpcMethod method;
     std::string request;
@@ -285,7 +285,7 @@ bool FakeNameNode::answer(int connection, const QByteArray &frame)
                            "org.apache.hadoop.ipc.RpcNoSuchProtocolException",
                            "Unknown protocol: " + method.protocol());
     QByteArray exception;
-    const QByteArray result = resultOf(name, QByteArray::fromStdString(request), exception);
+    const QByteArray result = executeMethod(name, QByteArray::fromStdString(request), exception);
     if (!exception.isEmpty())
         return sendFailure(connection, header.call_id(), kError, kApplicationError,
                            exception.constData(), exception.toStdString() + " happened\n\tat x");
@@ -294,7 +294,7 @@ bool FakeNameNode::answer(int connection, const QByteArray &frame)
     reply.set_status(0);
     reply.set_server_version(kIpcVersion);
     reply.set_client_id(header.client_id());
-    return sendFrame(connection, delimited(bytesOf(reply)) + delimited(result));
+    return sendFrame(connection, withLengthPrefix(serialize(reply)) + withLengthPrefix(result));
 }
 
 QByteArray FakeNameNode::statsReply() const
@@ -306,11 +306,11 @@ QByteArray FakeNameNode::statsReply() const
     stats.set_under_replicated(0);
     stats.set_corrupt_blocks(0);
     stats.set_missing_blocks(m_setup.missingBlocks);
-    return bytesOf(stats);
+    return serialize(stats);
 }
 
-QByteArray FakeNameNode::resultOf(const QByteArray &method, const QByteArray &request,
-                                  QByteArray &exception)
+QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArray &request,
+                                       QByteArray &exception)
 {
     constexpr int kActive = 1;
     constexpr int kStandby = 2;
@@ -322,19 +322,19 @@ QByteArray FakeNameNode::resultOf(const QByteArray &method, const QByteArray &re
         if (!action.ParseFromString(request.toStdString()) || action.action() != 3)
             exception = "org.apache.hadoop.security.AccessControlException";
         reply.set_is_on(m_setup.isInSafeMode);
-        return bytesOf(reply);
+        return serialize(reply);
     }
     if (method == "getServiceStatus") {
         das::wire::ServiceStatus status;
         status.set_state(m_setup.state == State::Standby ? kStandby : kActive);
-        return bytesOf(status);
+        return serialize(status);
     }
     if (method == "versionRequest") {
         das::wire::VersionReply reply;
         reply.mutable_info()->set_software_version(m_setup.version.toStdString());
-        if (!m_setup.tellsVersion)
+        if (!m_setup.allowsVersionRequest)
             exception = "org.apache.hadoop.security.AccessControlException";
-        return bytesOf(reply);
+        return serialize(reply);
     }
     if (m_setup.state == State::Standby)
         exception = "org.apache.hadoop.ipc.StandbyException";
@@ -347,7 +347,7 @@ QByteArray FakeNameNode::resultOf(const QByteArray &method, const QByteArray &re
         reply.mutable_defaults()->set_write_packet_size(65'536);
         reply.mutable_defaults()->set_replication(3);
         reply.mutable_defaults()->set_file_buffer_size(4096);
-        return bytesOf(reply);
+        return serialize(reply);
     }
     if (method == "getFileInfo")
         return fileReply(request, m_setup);

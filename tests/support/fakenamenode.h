@@ -10,30 +10,31 @@
 
 namespace das::test {
 
-/// A NameNode that holds two files and does nothing. Debian's HDFS client lists them: that run is
-/// the proof that it speaks the protocol.
+/// A minimal HDFS NameNode with a fixed listing of two entries. A test lists the entries with
+/// Debian's HDFS client to prove that this server implements the protocol correctly.
 class FakeNameNode {
 public:
     enum class State : quint8 {
         Active,
         Standby,
-        Starting,     ///< no call is answered yet
-        KerberosOnly, ///< lets nobody in without
-        OldVersion,   ///< Hadoop 1: version 4 of the IPC layer
-        OtherServer,  ///< of Hadoop, but no NameNode
-        Mute          ///< a web server that waits for the end of a line
+        Starting,     ///< Calls fail with a RetriableException.
+        KerberosOnly, ///< The server rejects clients that do not use Kerberos.
+        OldVersion,   ///< The server behaves like Hadoop 1, which uses IPC version 4.
+        OtherServer,  ///< The server is a Hadoop service other than a NameNode.
+        HttpServer    ///< The server is a web server that waits for the end of a request line.
     };
     struct Setup {
         State state = State::Active;
         bool isInSafeMode = false;
-        bool tellsVersion = true; ///< else only to the superuser, as Hadoop does
+        /// If false, the version request is denied, as Hadoop does for ordinary users.
+        bool allowsVersionRequest = true;
         QByteArray version = "2.7.1";
         quint64 capacity = 1000;
         quint64 used = 300;
         quint64 remaining = 700;
         quint64 missingBlocks = 0;
-        bool hasDataFolder = true; ///< "/_data", in which DAS keeps its indexes
-        quint32 mode = 0777;       ///< of it, and of "/"
+        bool hasDataFolder = true; ///< Whether "/_data", the folder of the DAS indexes, exists.
+        quint32 mode = 0777;       ///< The permissions of "/_data" and "/".
     };
 
     explicit FakeNameNode(Setup setup);
@@ -42,17 +43,18 @@ public:
     FakeNameNode &operator=(const FakeNameNode &) = delete;
 
     int port() const { return m_port; }
-    /// The calls that it got, as "setSafeMode".
+    /// Returns the names of the RPC methods that clients called, such as "setSafeMode".
     QList<QByteArray> calls() const;
-    /// On whose behalf they were made.
+    /// Returns the effective user of the latest connection.
     QByteArray user() const;
 
 private:
     void serve();
-    void talk(int connection);
-    bool greet(int connection);
-    bool answer(int connection, const QByteArray &frame);
-    QByteArray resultOf(const QByteArray &method, const QByteArray &request, QByteArray &exception);
+    void handleConnection(int connection);
+    bool acceptHandshake(int connection);
+    bool handleCall(int connection, const QByteArray &frame);
+    QByteArray executeMethod(const QByteArray &method, const QByteArray &request,
+                             QByteArray &exception);
     QByteArray statsReply() const;
 
     Setup m_setup;

@@ -11,40 +11,40 @@
 
 namespace {
 
-das::test::PointFault theFault = das::test::PointFault::None;
-int thePoint = 0;
-int theCalls = 0;
-bool isUnsynced = false; ///< a file was written
-bool isRenamed = false;
-int theEarlyRenames = 0;
+das::test::InjectedFault injectedFault = das::test::InjectedFault::None;
+int faultyCallNumber = 0;
+int callCount = 0;
+bool hasUnsyncedWrite = false; ///< Whether a file was written since the last syncfs().
+bool hasUnsyncedRename = false;
+int unsyncedRenameCount = 0;
 
-enum class Needs { Room, Nothing };
+enum class Needs { DiskSpace, Nothing };
 
-/// Whether the call may go on; else errno says why not.
-bool mayPass(Needs needs)
+/// Counts a call and returns whether it may proceed. Sets errno if the call must fail.
+bool mayCallProceed(Needs needs)
 {
-    using das::test::PointFault;
-    ++theCalls;
-    if (theFault == PointFault::None || theCalls < thePoint)
+    using das::test::InjectedFault;
+    ++callCount;
+    if (injectedFault == InjectedFault::None || callCount < faultyCallNumber)
         return true;
-    switch (theFault) {
-    case PointFault::None:
+    switch (injectedFault) {
+    case InjectedFault::None:
         return true;
-    case PointFault::Kill:
+    case InjectedFault::Kill:
         ::raise(SIGKILL);
         return false;
-    case PointFault::NoSpace:
+    case InjectedFault::NoSpace:
         errno = ENOSPC;
         return needs == Needs::Nothing;
-    case PointFault::Fail:
+    case InjectedFault::Fail:
         break;
     }
     errno = EIO;
-    return theCalls > thePoint;
+    return callCount > faultyCallNumber;
 }
 
 template <typename Function>
-Function next(const char *name, Function)
+Function originalFunction(const char *name, Function)
 {
     return reinterpret_cast<Function>(::dlsym(RTLD_NEXT, name));
 }
@@ -53,22 +53,22 @@ Function next(const char *name, Function)
 
 namespace das::test {
 
-void setFaultPoint(PointFault fault, int point)
+void setFaultPoint(InjectedFault fault, int point)
 {
-    theFault = fault;
-    thePoint = point;
-    theCalls = theEarlyRenames = 0;
-    isUnsynced = isRenamed = false;
+    injectedFault = fault;
+    faultyCallNumber = point;
+    callCount = unsyncedRenameCount = 0;
+    hasUnsyncedWrite = hasUnsyncedRename = false;
 }
 
-int callsMade()
+int fileSystemCallCount()
 {
-    return theCalls;
+    return callCount;
 }
 
 int renamesAtRisk()
 {
-    return theEarlyRenames + int(isRenamed);
+    return unsyncedRenameCount + int(hasUnsyncedRename);
 }
 
 } // namespace das::test
@@ -77,61 +77,61 @@ extern "C" {
 
 ssize_t write(int file, const void *bytes, size_t size)
 {
-    static const auto real = next("write", &write);
-    isUnsynced = isUnsynced || file > STDERR_FILENO;
-    // What the test itself prints is no change of a file system.
-    return file <= STDERR_FILENO || mayPass(Needs::Room) ? real(file, bytes, size) : -1;
+    static const auto real = originalFunction("write", &write);
+    hasUnsyncedWrite = hasUnsyncedWrite || file > STDERR_FILENO;
+    // Writes to standard output and standard error do not count as file system changes.
+    return file <= STDERR_FILENO || mayCallProceed(Needs::DiskSpace) ? real(file, bytes, size) : -1;
 }
 
 int rename(const char *from, const char *to) noexcept
 {
-    static const auto real = next("rename", &rename);
-    theEarlyRenames += int(isUnsynced);
-    isRenamed = true;
-    return mayPass(Needs::Nothing) ? real(from, to) : -1;
+    static const auto real = originalFunction("rename", &rename);
+    unsyncedRenameCount += int(hasUnsyncedWrite);
+    hasUnsyncedRename = true;
+    return mayCallProceed(Needs::Nothing) ? real(from, to) : -1;
 }
 
 int unlink(const char *path) noexcept
 {
-    static const auto real = next("unlink", &unlink);
-    return mayPass(Needs::Nothing) ? real(path) : -1;
+    static const auto real = originalFunction("unlink", &unlink);
+    return mayCallProceed(Needs::Nothing) ? real(path) : -1;
 }
 
 int rmdir(const char *path) noexcept
 {
-    static const auto real = next("rmdir", &rmdir);
-    return mayPass(Needs::Nothing) ? real(path) : -1;
+    static const auto real = originalFunction("rmdir", &rmdir);
+    return mayCallProceed(Needs::Nothing) ? real(path) : -1;
 }
 
 int mkdir(const char *path, mode_t mode) noexcept
 {
-    static const auto real = next("mkdir", &mkdir);
-    return mayPass(Needs::Room) ? real(path, mode) : -1;
+    static const auto real = originalFunction("mkdir", &mkdir);
+    return mayCallProceed(Needs::DiskSpace) ? real(path, mode) : -1;
 }
 
 int syncfs(int file) noexcept
 {
-    static const auto real = next("syncfs", &syncfs);
-    isUnsynced = isRenamed = false;
-    return mayPass(Needs::Nothing) ? real(file) : -1;
+    static const auto real = originalFunction("syncfs", &syncfs);
+    hasUnsyncedWrite = hasUnsyncedRename = false;
+    return mayCallProceed(Needs::Nothing) ? real(file) : -1;
 }
 
 int fchmod(int file, mode_t mode) noexcept
 {
-    static const auto real = next("fchmod", &fchmod);
-    return mayPass(Needs::Nothing) ? real(file, mode) : -1;
+    static const auto real = originalFunction("fchmod", &fchmod);
+    return mayCallProceed(Needs::Nothing) ? real(file, mode) : -1;
 }
 
 int fchown(int file, uid_t owner, gid_t group) noexcept
 {
-    static const auto real = next("fchown", &fchown);
-    return mayPass(Needs::Nothing) ? real(file, owner, group) : -1;
+    static const auto real = originalFunction("fchown", &fchown);
+    return mayCallProceed(Needs::Nothing) ? real(file, owner, group) : -1;
 }
 
 int futimens(int file, const struct timespec times[2]) noexcept
 {
-    static const auto real = next("futimens", &futimens);
-    return mayPass(Needs::Nothing) ? real(file, times) : -1;
+    static const auto real = originalFunction("futimens", &futimens);
+    return mayCallProceed(Needs::Nothing) ? real(file, times) : -1;
 }
 
 int open(const char *path, int flags, ...)
@@ -140,8 +140,8 @@ int open(const char *path, int flags, ...)
     va_start(arguments, flags);
     const mode_t mode = (flags & O_CREAT) != 0 ? va_arg(arguments, mode_t) : 0;
     va_end(arguments);
-    static const auto real = next("open", &open);
+    static const auto real = originalFunction("open", &open);
     const bool creates = (flags & O_CREAT) != 0;
-    return !creates || mayPass(Needs::Room) ? real(path, flags, mode) : -1;
+    return !creates || mayCallProceed(Needs::DiskSpace) ? real(path, flags, mode) : -1;
 }
 }

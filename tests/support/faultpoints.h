@@ -1,22 +1,25 @@
 #pragma once
 
-/// Stands between this program and the system: every call that changes a file system is counted,
-/// and the one that is chosen ends the process or fails. Link it into the test that uses it only.
+/// \file
+/// Injects faults into file system calls. faultpoints.cpp overrides libc functions such as write()
+/// and rename(), counts their calls, and makes a chosen call fail or kill the process. Link that
+/// file only into tests that need it.
+
 namespace das::test {
 
-enum class PointFault {
+enum class InjectedFault {
     None,
-    Kill,    ///< the process is killed before the call does anything
-    NoSpace, ///< it and every later one that needs room fails with ENOSPC
-    Fail,    ///< it fails with EIO, once
+    Kill,    ///< The process is killed before the call takes effect.
+    NoSpace, ///< This call and all later calls fail with ENOSPC if they need disk space.
+    Fail,    ///< Only this call fails, with EIO.
 };
 
-/// From now on, call number `point` (from 1) has the fault.
-void setFaultPoint(PointFault fault, int point);
-/// How many calls there were since.
-int callsMade();
-/// How many of them a loss of power could spoil: renames before the bytes were on the disk, and the
-/// last one if it is not there yet.
+/// Resets the call counter and injects `fault` at call number `point`, counting from 1.
+void setFaultPoint(InjectedFault fault, int point);
+/// Returns the number of file system calls since setFaultPoint().
+int fileSystemCallCount();
+/// Returns the number of renames that a power failure could corrupt: renames made before written
+/// data was synced to disk, plus one if the last rename has not been synced.
 int renamesAtRisk();
 
 } // namespace das::test

@@ -6,15 +6,15 @@
 
 namespace das::test {
 
-/// The words that differ between protocols.
-struct FaultWords {
-    QString protocol; ///< "ZooKeeper": what the peer that closes did not speak
-    QString garbage;  ///< what is said of bytes that are none of the protocol's
-    QString time;     ///< the budget in words, as far as it is said
+/// The protocol-specific parts of the error messages that addFaultRows() expects.
+struct ExpectedFaultTexts {
+    QString protocol; ///< The protocol name in the handshake error, such as "ZooKeeper".
+    QString garbage;  ///< The expected message when the server sends random bytes.
+    QString time;     ///< The timeout as it appears in the messages.
 };
 
-/// Rows of every fault with the words that a report has for it: columns "fault" and "words".
-inline void addFaultRows(const FaultWords &words)
+/// Adds a test data row for each Fault. The column "words" holds the expected part of the report.
+inline void addFaultRows(const ExpectedFaultTexts &words)
 {
     QTest::addColumn<Fault>("fault");
     QTest::addColumn<QString>("words");

@@ -35,11 +35,11 @@ int listenOn(sockaddr_in &address, int backlog)
     return listener;
 }
 
-/// Whether the connection stays open for that time; what arrives is thrown away.
-bool staysOpen(int connection, int ms)
+/// Waits up to `timeoutMs` for data and discards it. Returns false if the peer has disconnected.
+bool staysOpen(int connection, int timeoutMs)
 {
-    pollfd waiting{connection, POLLIN, 0};
-    if (::poll(&waiting, 1, ms) <= 0)
+    pollfd pollRequest{connection, POLLIN, 0};
+    if (::poll(&pollRequest, 1, timeoutMs) <= 0)
         return true;
     char bytes[4096];
     return ::recv(connection, bytes, sizeof bytes, MSG_DONTWAIT) > 0;
@@ -82,7 +82,7 @@ FaultServer::~FaultServer()
     m_isStopping = true;
     if (m_thread.joinable())
         m_thread.join();
-    for (const int connection : std::as_const(m_waiting))
+    for (const int connection : std::as_const(m_backlogSockets))
         ::close(connection);
     if (m_listener >= 0)
         ::close(m_listener);
@@ -90,36 +90,36 @@ FaultServer::~FaultServer()
 
 void FaultServer::fillBacklog()
 {
-    // Connections beyond the backlog stay half open: the kernel answers nobody any more.
+    // Once the backlog is full, the kernel ignores further connection attempts.
     for (int i = 0; i < 4; ++i) {
         const int connection = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
         sockaddr_in address = loopback(m_port);
         ::connect(connection, reinterpret_cast<sockaddr *>(&address), sizeof address);
-        m_waiting.append(connection);
+        m_backlogSockets.append(connection);
     }
 }
 
 void FaultServer::serve()
 {
-    std::vector<std::thread> talks;
+    std::vector<std::thread> connectionThreads;
     while (!m_isStopping) {
-        pollfd waiting{m_listener, POLLIN, 0};
-        if (::poll(&waiting, 1, 20) <= 0)
+        pollfd pollRequest{m_listener, POLLIN, 0};
+        if (::poll(&pollRequest, 1, 20) <= 0)
             continue;
         const int connection = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
         if (connection < 0)
             continue;
         ++m_accepted;
-        talks.emplace_back([this, connection] {
-            talk(connection);
+        connectionThreads.emplace_back([this, connection] {
+            handleConnection(connection);
             ::close(connection);
         });
     }
-    for (std::thread &talk : talks)
-        talk.join();
+    for (std::thread &handleConnection : connectionThreads)
+        handleConnection.join();
 }
 
-void FaultServer::talk(int connection)
+void FaultServer::handleConnection(int connection)
 {
     if (m_fault == Fault::ClosesAtOnce)
         return;
@@ -131,15 +131,15 @@ void FaultServer::talk(int connection)
     }
     if (m_fault == Fault::None && !sendAll(connection, m_bytes))
         return;
-    qint64 left = 100 * 1024 * 1024;
-    for (qsizetype i = 0; !m_isStopping && left > 0; ++i) {
+    qint64 remainingBytes = 100 * 1024 * 1024;
+    for (qsizetype i = 0; !m_isStopping && remainingBytes > 0; ++i) {
         if (m_fault == Fault::Garbage) {
             QByteArray bytes(64 * 1024, Qt::Uninitialized);
             QRandomGenerator generator(quint32(i + 1));
             std::ranges::generate(bytes, [&] { return char(generator.generate()); });
-            left -= bytes.size();
-            pollfd waiting{connection, POLLOUT, 0};
-            while (!m_isStopping && ::poll(&waiting, 1, 50) == 0) {
+            remainingBytes -= bytes.size();
+            pollfd pollRequest{connection, POLLOUT, 0};
+            while (!m_isStopping && ::poll(&pollRequest, 1, 50) == 0) {
             }
             if (!sendAll(connection, bytes))
                 return;

@@ -8,35 +8,35 @@
 
 namespace das::test {
 
-/// What is wrong with a server.
+/// The ways in which a FaultServer can misbehave.
 enum class Fault : quint8 {
-    Refused,       ///< nothing listens
-    Filtered,      ///< the kernel drops what arrives: the backlog is full
-    Silent,        ///< accepts, and says nothing
-    Slow,          ///< says a byte now and then
-    ClosesAtOnce,  ///< accepts and closes
-    Garbage,       ///< sends 100 MB of random bytes
-    WrongProtocol, ///< is a web server
-    None           ///< says its bytes to everybody at once, and listens on
+    Refused,       ///< Nothing listens on the port.
+    Filtered,      ///< The kernel drops connection attempts because the backlog is full.
+    Silent,        ///< The server accepts connections but sends nothing.
+    Slow,          ///< The server sends one byte every 100 ms.
+    ClosesAtOnce,  ///< The server closes each connection immediately.
+    Garbage,       ///< The server sends 100 MB of random bytes.
+    WrongProtocol, ///< The server sends an HTTP response.
+    None           ///< The server sends its bytes immediately and keeps the connection open.
 };
 
-/// A listener on a free port of 127.0.0.1 that behaves badly.
+/// A TCP server on a free port of 127.0.0.1 that misbehaves, for testing error handling.
 class FaultServer {
 public:
-    /// `bytes`: what Fault::None sends, and Fault::Slow, one each 100 ms and then over again.
+    /// `bytes` is the response for Fault::None. Fault::Slow sends it byte by byte, repeatedly.
     explicit FaultServer(Fault fault, QByteArray bytes = "slow ");
     ~FaultServer();
     FaultServer(const FaultServer &) = delete;
     FaultServer &operator=(const FaultServer &) = delete;
 
     int port() const { return m_port; }
-    /// How many connections were accepted.
+    /// Returns the number of connections that the server has accepted.
     int accepted() const { return m_accepted; }
 
 private:
     void fillBacklog();
     void serve();
-    void talk(int connection);
+    void handleConnection(int connection);
 
     Fault m_fault;
     QByteArray m_bytes;
@@ -44,11 +44,11 @@ private:
     int m_port = 0;
     std::atomic<int> m_accepted = 0;
     std::atomic<bool> m_isStopping = false;
-    QList<int> m_waiting;
+    QList<int> m_backlogSockets;
     std::thread m_thread;
 };
 
-/// A port of 127.0.0.1 on which nothing listens now.
+/// Returns a port on 127.0.0.1 that is currently unused.
 int freePort();
 
 } // namespace das::test

@@ -4,7 +4,7 @@
 
 namespace das::test {
 
-/// A number as protobuf writes it.
+/// Encodes `number` as a protobuf varint.
 inline QByteArray varint(quint64 number)
 {
     QByteArray bytes;
@@ -13,29 +13,29 @@ inline QByteArray varint(quint64 number)
     return bytes + char(number);
 }
 
-/// A protobuf field of bytes, text or another message.
+/// Encodes a length-delimited protobuf field: bytes, a string or a nested message.
 inline QByteArray bytesField(int number, const QByteArray &content)
 {
     return varint(quint64(number) << 3 | 2) + varint(quint64(content.size())) + content;
 }
 
-/// A protobuf field of a number.
+/// Encodes a protobuf varint field.
 inline QByteArray numberField(int number, quint64 value)
 {
     return varint(quint64(number) << 3) + varint(value);
 }
 
-/// What HBase puts before the data of a znode: a mark, and who wrote it.
+/// Prefixes `content` with HBase's znode header: a magic byte and the ID of the writing process.
 inline QByteArray znodeData(const QByteArray &content)
 {
     const QByteArray writer("master:16000\x01\x02\x03\x04\x05\x06\x07\x08");
     return QByteArray("\xff\0\0\0", 4) + char(writer.size()) + writer + content;
 }
 
-/// When the servers started, as their znodes say.
+/// The start time that the znodes report for HBase servers, in milliseconds since the epoch.
 inline constexpr quint64 kStartCode = 1'450'000'000'000;
 
-/// The data of /hbase/master, and of /hbase/meta-region-server.
+/// Returns the contents of the znode /hbase/master or /hbase/meta-region-server.
 inline QByteArray masterData(const QByteArray &host, int port, quint64 startCode = kStartCode)
 {
     const QByteArray server =
@@ -43,7 +43,7 @@ inline QByteArray masterData(const QByteArray &host, int port, quint64 startCode
     return znodeData("PBUF" + bytesField(1, server) + numberField(2, 0) + numberField(3, 16010));
 }
 
-/// The data of a znode below /hbase/rs.
+/// Returns the contents of a region server's znode below /hbase/rs. `version` may be empty.
 inline QByteArray regionServerData(const QByteArray &version)
 {
     const QByteArray info = version.isEmpty()
@@ -52,7 +52,8 @@ inline QByteArray regionServerData(const QByteArray &version)
     return znodeData("PBUF" + numberField(1, 16030) + info);
 }
 
-/// What a server of HBase answers to the first call; `exception`: why it does not do it.
+/// Returns an HBase server's response to the first RPC call. A non-empty `exception` is the name of
+/// the Java exception with which the call fails.
 inline QByteArray hbaseAnswer(const QByteArray &exception = {})
 {
     const QByteArray failure =

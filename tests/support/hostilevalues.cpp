@@ -16,7 +16,7 @@ void setClientJar(ClusterPlan &plan, const QString &value)
 }
 
 template <QString NodePlan::*key>
-void setInNodes(ClusterPlan &plan, const QString &value)
+void setOnOneNodePerRole(ClusterPlan &plan, const QString &value)
 {
     const QString committer = plan.deploymentSync.autoCommitNode;
     for (const Role role : allRoles()) {
@@ -176,12 +176,12 @@ const QList<HostileField> &hostileFields()
          [](ClusterPlan &plan, const QString &value) { plan.spark.symbolicLink = value; },
          u"/home/"_s,
          {}},
-        {"nodes/0/id", setInNodes<&NodePlan::id>, {}, {}},
-        {"nodes/0/ip", setInNodes<&NodePlan::ip>, {}, {}},
-        {"nodes/0/hostName", setInNodes<&NodePlan::hostName>, {}, {}},
-        {"nodes/0/managementHostName", setInNodes<&NodePlan::managementHostName>, {}, {}},
-        {"nodes/0/database", setInNodes<&NodePlan::database>, {}, {}},
-        {"nodes/0/home", setInNodes<&NodePlan::home>, u"/home/"_s, {}},
+        {"nodes/0/id", setOnOneNodePerRole<&NodePlan::id>, {}, {}},
+        {"nodes/0/ip", setOnOneNodePerRole<&NodePlan::ip>, {}, {}},
+        {"nodes/0/hostName", setOnOneNodePerRole<&NodePlan::hostName>, {}, {}},
+        {"nodes/0/managementHostName", setOnOneNodePerRole<&NodePlan::managementHostName>, {}, {}},
+        {"nodes/0/database", setOnOneNodePerRole<&NodePlan::database>, {}, {}},
+        {"nodes/0/home", setOnOneNodePerRole<&NodePlan::home>, u"/home/"_s, {}},
     };
     return fields;
 }
@@ -191,16 +191,16 @@ ClusterPlan hostilePlan(const HostileField &field, const QString &value, const Q
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
     plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
     plan.deploymentSync.clientJars = {u"svnkit.jar"_s, u"trilead.jar"_s};
-    field.set(plan, field.before + value + field.behind);
-    const auto put = [&folder](QString &jar) {
+    field.set(plan, field.prefix + value + field.suffix);
+    const auto createJar = [&folder](QString &jar) {
         jar = folder + u'/' + jar;
-        // What cannot be a file's name is the rules' concern, or is missing.
+        // A name that is not a valid file name creates no file; the validation rules handle that.
         if (jar.count(u'/') == folder.count(u'/') + 1)
             static_cast<void>(writeFile(jar, "PK", kPublicFile));
     };
-    put(plan.connection().driverJar);
+    createJar(plan.connection().driverJar);
     for (QString &jar : plan.deploymentSync.clientJars)
-        put(jar);
+        createJar(jar);
     return plan;
 }
 

@@ -7,26 +7,27 @@
 
 namespace das::test {
 
-/// What the hostile values stand in place of.
+/// The reference value. Tests compare its output with the output for each hostile value.
 inline const QString kHarmless = QStringLiteral("harmless");
 
-/// A value that means something to one of the formats that plans are written in.
+/// A value with characters that are special in one of the generated formats, such as XML or shell.
 struct HostileValue {
     const char *name;
     QString value;
 };
 const QList<HostileValue> &hostileValues();
 
-/// A text of the plan, and what its rules want around a value.
+/// A text field of the plan, with the prefix and suffix that make a value pass its validation.
 struct HostileField {
-    const char *where; ///< as issues name it; the keys of nodes are those of each role's first
+    const char *where; ///< The field's key in issues. Node fields are set on one node per role.
     void (*set)(ClusterPlan &plan, const QString &value);
-    QString before;
-    QString behind;
+    QString prefix;
+    QString suffix;
 };
 const QList<HostileField> &hostileFields();
 
-/// A plan in which every text has a value. Jars are named in `folder`, and made there.
+/// Returns a complete sample plan in which `field` contains `value`. Creates the plan's jar files
+/// in `folder`.
 ClusterPlan hostilePlan(const HostileField &field, const QString &value, const QString &folder);
 
 } // namespace das::test

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// No folders with services: nothing is started unasked.
+/// The configuration lists no service folders, so that D-Bus never starts a service automatically.
 constexpr const char *kBusConfiguration = R"(<busconfig>
   <type>session</type>
   <listen>%1</listen>
@@ -28,7 +28,7 @@ constexpr const char *kBusConfiguration = R"(<busconfig>
 </busconfig>
 )";
 
-void end(QProcess &process)
+void stopProcess(QProcess &process)
 {
     process.terminate();
     if (!process.waitForFinished(5000))
@@ -36,7 +36,7 @@ void end(QProcess &process)
     process.waitForFinished();
 }
 
-/// They would open windows, or choose another ring.
+/// These variables are removed, because they would allow windows to open or select another keyring.
 constexpr std::array kDesktopVariables{"DISPLAY", "WAYLAND_DISPLAY", "XDG_CURRENT_DESKTOP",
                                        "DESKTOP_SESSION", "KDE_FULL_SESSION"};
 constexpr std::array kFolderVariables{"HOME", "XDG_RUNTIME_DIR", "XDG_DATA_HOME", "XDG_CONFIG_HOME",
@@ -59,8 +59,8 @@ KeyringSession::KeyringSession() : m_environment(QProcessEnvironment::systemEnvi
 
 KeyringSession::~KeyringSession()
 {
-    end(m_ring);
-    end(m_bus);
+    stopProcess(m_keyringDaemon);
+    stopProcess(m_bus);
 }
 
 void KeyringSession::join() const
@@ -91,36 +91,36 @@ bool KeyringSession::start()
     return m_bus.waitForStarted() && m_bus.waitForReadyRead();
 }
 
-bool KeyringSession::startRing(bool unlocked)
+bool KeyringSession::startKeyring(bool unlocked)
 {
-    m_ring.setProcessEnvironment(m_environment);
+    m_keyringDaemon.setProcessEnvironment(m_environment);
     QStringList arguments{u"--foreground"_s, u"--components=secrets"_s};
     if (unlocked)
         arguments.append(u"--unlock"_s);
-    m_ring.start(findProgram(u"gnome-keyring-daemon"_s), arguments);
-    if (!m_ring.waitForStarted())
+    m_keyringDaemon.start(findProgram(u"gnome-keyring-daemon"_s), arguments);
+    if (!m_keyringDaemon.waitForStarted())
         return false;
-    m_ring.write("the ring's own");
-    m_ring.closeWriteChannel();
-    QProcess look;
-    look.setProcessEnvironment(m_environment);
+    m_keyringDaemon.write("the ring's own");
+    m_keyringDaemon.closeWriteChannel();
+    QProcess lockQuery;
+    lockQuery.setProcessEnvironment(m_environment);
     for (int i = 0; i < 100; ++i) {
-        look.start(u"dbus-send"_s,
-                   {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
-                    u"--dest=org.freedesktop.secrets"_s,
-                    u"/org/freedesktop/secrets/aliases/default"_s,
-                    u"org.freedesktop.DBus.Properties.Get"_s,
-                    u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
-        if (look.waitForFinished() && look.exitCode() == 0)
-            return look.readAllStandardOutput().contains(unlocked ? "false" : "true");
+        lockQuery.start(u"dbus-send"_s,
+                        {u"--session"_s, u"--print-reply"_s, u"--reply-timeout=2000"_s,
+                         u"--dest=org.freedesktop.secrets"_s,
+                         u"/org/freedesktop/secrets/aliases/default"_s,
+                         u"org.freedesktop.DBus.Properties.Get"_s,
+                         u"string:org.freedesktop.Secret.Collection"_s, u"string:Locked"_s});
+        if (lockQuery.waitForFinished() && lockQuery.exitCode() == 0)
+            return lockQuery.readAllStandardOutput().contains(unlocked ? "false" : "true");
         QTest::qWait(100);
     }
     return false;
 }
 
-void KeyringSession::stopRing()
+void KeyringSession::stopKeyring()
 {
-    end(m_ring);
+    stopProcess(m_keyringDaemon);
 }
 
 QStringList filesWith(const QByteArray &text, const QString &folder)

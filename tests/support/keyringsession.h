@@ -6,24 +6,26 @@
 
 namespace das::test {
 
-/// A message bus of its own with gnome-keyring on it, in a private HOME: nothing of the session
-/// that the test runs in is touched, and no window can open. Empty until start() and startRing().
+/// A private D-Bus session with gnome-keyring and a temporary HOME folder.
+///
+/// The session isolates a test from the user's desktop, and no window can open in it. Nothing runs
+/// until start() and startKeyring() are called.
 class KeyringSession {
 public:
     KeyringSession();
     ~KeyringSession();
 
-    /// Starts the bus.
+    /// Starts the D-Bus daemon. Returns false if the daemon does not start.
     bool start();
-    /// Starts gnome-keyring on it with the one ring of this session, open or locked.
-    bool startRing(bool unlocked = true);
-    void stopRing();
+    /// Starts gnome-keyring. Returns false unless the default keyring reaches the requested state.
+    bool startKeyring(bool unlocked = true);
+    void stopKeyring();
 
-    /// Lets this process live in the session too.
+    /// Changes the environment of the current process, so that the process uses this session.
     void join() const;
 
     QString address() const;
-    /// The environment of a program in this session.
+    /// Returns the environment for child processes that should use this session.
     QProcessEnvironment environment() const { return m_environment; }
     QString path(const QString &name) const { return m_folder.filePath(name); }
 
@@ -31,10 +33,10 @@ private:
     QTemporaryDir m_folder;
     QProcessEnvironment m_environment;
     QProcess m_bus;
-    QProcess m_ring;
+    QProcess m_keyringDaemon;
 };
 
-/// Every file below a folder that holds the text.
+/// Returns the paths of all files below `folder` that contain `text`.
 QStringList filesWith(const QByteArray &text, const QString &folder);
 
 } // namespace das::test

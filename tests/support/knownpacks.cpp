@@ -11,13 +11,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kStandIn = u"stand-in "_s; ///< before a product: a StandInPack
+const QString kStandIn = u"stand-in "_s; ///< The prefix of the name of a StandInPack.
 
 } // namespace
 
 Result<std::unique_ptr<PackSource>> packNamed(const QString &name)
 {
-    if (name == kSample)
+    if (name == kSamplePackName)
         return samplePack();
     if (name.startsWith(kStandIn))
         return std::make_unique<StandInPack>(name.mid(kStandIn.size()));
@@ -28,13 +28,13 @@ QString productOf(const QString &pack)
 {
     if (pack.startsWith(kStandIn))
         return pack.mid(kStandIn.size());
-    return pack == kSample ? u"wso2das-3.0.0"_s : pack;
+    return pack == kSamplePackName ? u"wso2das-3.0.0"_s : pack;
 }
 
 ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind store)
 {
     ClusterPlan plan = samplePlan(pattern, product);
-    plan.connection().urlOptions.clear(); // the tables of values hold what the guides write
+    plan.connection().urlOptions.clear(); // The expected values follow WSO2's guides.
     if (store == EventStoreKind::HBase && pattern == Pattern::MinimumHa) {
         const bool isDas = product.startsWith("wso2das-"_L1);
         const ClusterPlan distributed =
@@ -50,13 +50,13 @@ ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind stor
 
 QStringList knownPacks()
 {
-    QStringList packs{kSample};
+    QStringList packs{kSamplePackName};
     for (const QString &tree : stockTrees()) {
         if (profileById(tree))
             packs.append(tree);
     }
     for (const ProductProfile &profile : builtInProfiles()) {
-        if (profile.id != productOf(kSample))
+        if (profile.id != productOf(kSamplePackName))
             packs.append(kStandIn + profile.id);
     }
     return packs;

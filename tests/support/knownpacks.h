@@ -5,15 +5,18 @@
 
 namespace das::test {
 
-inline const QString kSample = QStringLiteral("sample"); ///< the built-in sample pack
+/// The name of the built-in sample pack.
+inline const QString kSamplePackName = QStringLiteral("sample");
 
-/// The packs that there are and that a profile knows: the sample, which is one of DAS 3.0.0, the
-/// stock trees, and a stand-in for every other product.
+/// Returns the names of the supported packs that tests can use: the sample pack (DAS 3.0.0), the
+/// unpacked original packs, and a StandInPack for every other product.
 QStringList knownPacks();
+/// Opens a pack from knownPacks(). Fails if an unpacked original pack cannot be opened.
 Result<std::unique_ptr<PackSource>> packNamed(const QString &name);
+/// Returns the product ID of a pack from knownPacks().
 QString productOf(const QString &pack);
 
-/// The sample plan with that kind of event store.
+/// Returns the sample plan for `pattern` and `product`, changed to use the event store `store`.
 ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind store);
 
 } // namespace das::test

@@ -18,26 +18,26 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kPermissions = 07777;
-constexpr int kOthers = 0077;
+constexpr int kGroupAndOtherBits = 0077;
 
-/// What base64 makes of the core in a longer text, wherever it begins: only the characters that
-/// hold nothing of its neighbours.
-QList<QByteArray> base64FormsOf(const QByteArray &core)
+/// Returns the Base64 encodings of `marker` at each of the three alignments within a longer text.
+/// Characters that also depend on neighbouring bytes are left out.
+QList<QByteArray> base64FormsOf(const QByteArray &marker)
 {
     QList<QByteArray> forms;
-    for (int before = 0; before < 3; ++before) {
-        const QByteArray encoded = (QByteArray(before, ' ') + core).toBase64();
-        const qsizetype begin = (before * 8 + 5) / 6;
-        const qsizetype end = (before + core.size()) * 8 / 6;
+    for (int padding = 0; padding < 3; ++padding) {
+        const QByteArray encoded = (QByteArray(padding, ' ') + marker).toBase64();
+        const qsizetype begin = (padding * 8 + 5) / 6;
+        const qsizetype end = (padding + marker.size()) * 8 / 6;
         forms.append(encoded.mid(begin, end - begin));
     }
     return forms;
 }
 
-QByteArray wide(const QByteArray &core, bool bigEndian)
+QByteArray toUtf16(const QByteArray &marker, bool bigEndian)
 {
     QByteArray text;
-    for (const char c : core)
+    for (const char c : marker)
         text += bigEndian ? QByteArray("\0", 1) + c : c + QByteArray("\0", 1);
     return text;
 }
@@ -50,11 +50,11 @@ int modeOf(const QString &path)
                : 0;
 }
 
-bool isFenced(const QString &path, const QString &folder)
+bool isInPrivateFolder(const QString &path, const QString &folder)
 {
-    for (QString above = QFileInfo(path).path(); above.size() > folder.size();
-         above = QFileInfo(above).path()) {
-        if ((modeOf(above) & kOthers) == 0)
+    for (QString parentFolder = QFileInfo(path).path(); parentFolder.size() > folder.size();
+         parentFolder = QFileInfo(parentFolder).path()) {
+        if ((modeOf(parentFolder) & kGroupAndOtherBits) == 0)
             return true;
     }
     return false;
@@ -78,7 +78,7 @@ QList<SecretFile> entriesWithSecret(const QString &path, const QList<QByteArray>
 {
     const Result<ZipArchive> archive = openZip(path);
     if (!archive)
-        return {}; // of no use to anybody then, and its bytes were looked at
+        return {}; // The caller has already searched the raw bytes of the invalid zip.
     QList<SecretFile> found;
     for (zip_int64_t i = 0; i < zip_get_num_entries(archive->get(), 0); ++i) {
         const auto index = zip_uint64_t(i);
@@ -95,13 +95,13 @@ QList<SecretFile> entriesWithSecret(const QString &path, const QList<QByteArray>
 
 } // namespace
 
-QList<QByteArray> secretForms(const QList<QByteArray> &cores)
+QList<QByteArray> secretForms(const QList<QByteArray> &markers)
 {
     QList<QByteArray> forms;
-    for (const QByteArray &core : cores)
-        forms +=
-            QList{core, core.toHex(), core.toHex().toUpper(), wide(core, false), wide(core, true)} +
-            base64FormsOf(core);
+    for (const QByteArray &marker : markers)
+        forms += QList{marker, marker.toHex(), marker.toHex().toUpper(), toUtf16(marker, false),
+                       toUtf16(marker, true)} +
+                 base64FormsOf(marker);
     return forms;
 }
 
@@ -123,12 +123,12 @@ QList<SecretFile> filesWithSecret(const QString &folder, const QList<QByteArray>
         QFile file(path);
         const bool isFile = iterator.fileInfo().isFile() && file.open(QIODevice::ReadOnly);
         if (holdsSecret(name.toUtf8(), forms) || (isFile && holdsSecret(file.readAll(), forms)))
-            found.append({name, modeOf(path), isFenced(path, folder)});
+            found.append({name, modeOf(path), isInPrivateFolder(path, folder)});
         if (!isFile || !name.endsWith(u".zip"_s))
             continue;
         for (SecretFile entry : entriesWithSecret(path, forms)) {
-            if ((modeOf(path) & kOthers) != 0)
-                found.append({name, modeOf(path), isFenced(path, folder)});
+            if ((modeOf(path) & kGroupAndOtherBits) != 0)
+                found.append({name, modeOf(path), isInPrivateFolder(path, folder)});
             entry.path.prepend(name + u'!');
             found.append(entry);
         }

@@ -7,22 +7,25 @@
 
 namespace das::test {
 
-/// The forms in which passwords show, given the core of each: letters and digits in the midst of it
-/// that stand nowhere else. Escapes of XML, properties, JSON, URLs, SQL and shells leave a core as
-/// it is; so it is looked for as it is, and in base64, hexadecimal and UTF-16.
-QList<QByteArray> secretForms(const QList<QByteArray> &cores);
+/// Returns the byte sequences that reveal a leaked password.
+///
+/// Each marker is a unique alphanumeric part of a password. Escaping for XML, properties, JSON,
+/// URLs, SQL or a shell leaves a marker unchanged, so the result contains each marker as plain text
+/// and in Base64, hexadecimal and UTF-16.
+QList<QByteArray> secretForms(const QList<QByteArray> &markers);
 
 bool holdsSecret(const QByteArray &bytes, const QList<QByteArray> &forms);
 
-/// A file that holds a secret.
+/// A file that contains a leaked password.
 struct SecretFile {
-    QString path;          ///< below the folder; "out/a.zip!conf/b.xml" in a zip
-    int mode = 0;          ///< its permission bits; of an entry, those that unzip gives it
-    bool isFenced = false; ///< in a folder below that one which only its owner may enter
+    QString path; ///< The relative path; a zip entry has the form "out/a.zip!conf/b.xml".
+    int mode = 0; ///< The permission bits; for a zip entry, the bits that unzip would set.
+    /// Whether the file is inside a subfolder that only its owner can access.
+    bool isInPrivateFolder = false;
 };
 
-/// Every file below the folder, and in the zips there, that holds one of the forms, or has it
-/// in its name.
+/// Returns the files and zip entries below `folder` that contain one of `forms`. File names are
+/// searched too.
 QList<SecretFile> filesWithSecret(const QString &folder, const QList<QByteArray> &forms);
 
 } // namespace das::test

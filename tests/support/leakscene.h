@@ -8,41 +8,41 @@
 
 namespace das::test {
 
-/// Passwords with all that is escaped somewhere, around a core that stands nowhere else.
+/// Test passwords that consist of a unique marker surrounded by characters that need escaping.
 struct PlantedPasswords {
-    QString name; ///< of the secrets file
-    QByteArray mysqlCore;
-    QByteArray svnCore;
+    QString name; ///< The name of the secrets file that contains these passwords.
+    QByteArray mysqlMarker;
+    QByteArray svnMarker;
 
     QString mysql() const;
     QString svn() const;
 };
 
-/// Where das-setup gets them from.
-enum class PasswordSource : quint8 { None, File, Environment, Ring };
+/// The way in which the passwords are passed to das-setup.
+enum class PasswordSource : quint8 { None, File, Environment, FromKeyring };
 
-/// Runs das-setup with planted passwords, and looks for them in all that it printed, wrote and
-/// handed to other programs.
+/// Runs das-setup with known passwords and searches for them in its output, in the files that it
+/// writes, and in the arguments and environments of the programs that it starts.
 class LeakScene {
 public:
     explicit LeakScene(QString program);
 
     static const PlantedPasswords kOld;
     static const PlantedPasswords kNew;
-    static const PlantedPasswords kUnfit; ///< for what no file can carry
+    static const PlantedPasswords kUnwritable; ///< Used for passwords that a file cannot represent.
 
-    /// All that das-setup may write to is below this folder...
+    /// Returns a path in the folder that das-setup writes to and that checkFiles() searches.
     QString path(const QString &name) const { return m_root.filePath(name); }
-    /// ...and what the test gives it and holds passwords already, in this one. Programs in its
-    /// folder "programs" are found before the system's.
-    QString given(const QString &name) const { return m_given.filePath(name); }
+    /// Returns a path in the folder for test input, which may contain passwords. Its subfolder
+    /// "programs" comes first in PATH.
+    QString inputPath(const QString &name) const { return m_inputFolder.filePath(name); }
     KeyringSession &session() { return m_session; }
     const QSet<QString> &verbs() const { return m_verbs; }
 
-    /// Fails the test where a password shows. `inject` as in runTraced().
+    /// Runs das-setup and fails the test if a password leaks. See runTraced() for `inject`.
     TracedRun run(const QStringList &arguments, PasswordSource source = PasswordSource::None,
                   const PlantedPasswords &planted = kOld, const QString &inject = {});
-    /// Fails the test where a file holds a password and should not, or lets others read it.
+    /// Fails the test if a password is in an unexpected file, or in a file that others can read.
     void checkFiles() const;
 
 private:
@@ -51,9 +51,9 @@ private:
     void checkRun(const TracedRun &run, const QByteArray &call) const;
 
     QString m_program;
-    QList<QByteArray> m_forms; ///< of all that is planted
+    QList<QByteArray> m_secretForms; ///< The encoded forms of all test passwords.
     QTemporaryDir m_root;
-    QTemporaryDir m_given;
+    QTemporaryDir m_inputFolder;
     KeyringSession m_session;
     QSet<QString> m_verbs;
 };

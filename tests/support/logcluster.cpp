@@ -10,15 +10,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kHazelcast =
+const QString kHazelcastLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent");
-const QString kScheme =
+const QString kMembershipLogger =
     QStringLiteral("org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme");
-const QString kGroups = QStringLiteral(
+const QString kClusterManagerLogger = QStringLiteral(
     "org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl");
-const QString kSpark =
+const QString kSparkLogger =
     QStringLiteral("org.wso2.carbon.analytics.spark.core.internal.SparkAnalyticsExecutor");
-const QString kFinalizer =
+const QString kStartupFinalizerLogger =
     QStringLiteral("org.wso2.carbon.core.internal.StartupFinalizerServiceComponent");
 
 QString bracketed(const QString &address)
@@ -41,9 +41,9 @@ LogCluster::LogCluster(const ClusterPlan &plan) : m_plan(plan) {}
 void LogCluster::start(const QString &name)
 {
     const NodePlan node = *m_plan.node(name);
-    m_ids[name] = u"id-%1-%2"_s.arg(name).arg(++m_runs);
-    const QStringList others = upWith(name);
-    m_up.append(name);
+    m_memberIds[name] = u"id-%1-%2"_s.arg(name).arg(++m_startCount);
+    const QStringList others = runningPeers(name);
+    m_runningNodes.append(name);
     add(name, u"INFO"_s, u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
         u"Starting WSO2 Carbon..."_s);
     add(name, u"INFO"_s, u"org.wso2.carbon.registry.core.jdbc.EmbeddedRegistryService"_s,
@@ -52,26 +52,26 @@ void LogCluster::start(const QString &name)
         u"Connected to mount at govregistry in 3ms"_s);
     add(name, u"INFO"_s, u"org.apache.axis2.deployment.ClusterBuilder"_s,
         u"Clustering has been enabled"_s);
-    add(name, u"INFO"_s, kHazelcast, u"Cluster domain: "_s + m_plan.cluster.domain);
-    add(name, u"INFO"_s, kHazelcast, u"Using wka based membership management scheme"_s);
-    add(name, u"INFO"_s, kHazelcast,
+    add(name, u"INFO"_s, kHazelcastLogger, u"Cluster domain: "_s + m_plan.cluster.domain);
+    add(name, u"INFO"_s, kHazelcastLogger, u"Using wka based membership management scheme"_s);
+    add(name, u"INFO"_s, kHazelcastLogger,
         u"Local member: [%1] - Host:%2, Remote Host:null, Port: %3, HTTP:9763, HTTPS:9443, "
         "Domain: %4, Sub-domain:worker, Active:true"_s.arg(
-            m_ids[name], node.ip, QString::number(node.port), m_plan.cluster.domain));
+            m_memberIds[name], node.ip, QString::number(node.port), m_plan.cluster.domain));
     for (const QString &other : others)
-        member(other, name, u"joined"_s);
+        logMembershipChange(other, name, u"joined"_s);
     if (others.isEmpty())
-        elect(name);
-    add(name, u"INFO"_s, kHazelcast, u"Cluster initialization completed"_s);
+        electCoordinator(name);
+    add(name, u"INFO"_s, kHazelcastLogger, u"Cluster initialization completed"_s);
     const QString leader = others.isEmpty() ? name : others.first();
-    add(name, u"INFO"_s, kGroups,
+    add(name, u"INFO"_s, kClusterManagerLogger,
         u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This member = Member "
         "%1 this , current leader = Member %2"_s.arg(bracketed(addressOf(name)),
                                                      bracketed(addressOf(leader))));
     add(name, u"INFO"_s, u"org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl"_s,
         u"Current Node Data Purging: Yes"_s);
     startRoles(node);
-    add(name, u"INFO"_s, kFinalizer, u"WSO2 Carbon started in 42 sec"_s);
+    add(name, u"INFO"_s, kStartupFinalizerLogger, u"WSO2 Carbon started in 42 sec"_s);
 }
 
 void LogCluster::startAll()
@@ -95,36 +95,36 @@ void LogCluster::stop(const QString &node)
 
 void LogCluster::kill(const QString &node)
 {
-    m_up.removeOne(node);
-    const QStringList others = upWith(node);
+    m_runningNodes.removeOne(node);
+    const QStringList others = runningPeers(node);
     for (const QString &other : others)
-        member(other, node, u"left"_s);
+        logMembershipChange(other, node, u"left"_s);
     if (m_coordinators.removeOne(node) && !others.isEmpty())
-        elect(others.first());
+        electCoordinator(others.first());
 }
 
 void LogCluster::split(const QStringList &side)
 {
     QStringList rest;
-    for (const QString &node : std::as_const(m_up)) {
+    for (const QString &node : std::as_const(m_runningNodes)) {
         if (!side.contains(node))
             rest.append(node);
     }
     for (const QString &node : side) {
         for (const QString &other : rest) {
-            member(node, other, u"left"_s);
-            member(other, node, u"left"_s);
+            logMembershipChange(node, other, u"left"_s);
+            logMembershipChange(other, node, u"left"_s);
         }
         m_networks[node] = 1;
     }
     if (!m_coordinators.contains(side.first()))
-        elect(side.first());
+        electCoordinator(side.first());
 }
 
 void LogCluster::add(const QString &node, const QString &level, const QString &logger,
                      const QString &message)
 {
-    m_logs[node] += logLine(tick(), level, logger, message);
+    m_logs[node] += logLine(nextTimestamp(), level, logger, message);
 }
 
 void LogCluster::replace(const QString &node, const QByteArray &before, const QByteArray &after)
@@ -134,7 +134,7 @@ void LogCluster::replace(const QString &node, const QByteArray &before, const QB
     m_logs[node].replace(before, after);
 }
 
-QList<Result<LogFacts>> LogCluster::evidence() const
+QList<Result<LogFacts>> LogCluster::parsedLogs() const
 {
     QList<Result<LogFacts>> nodes;
     for (const NodePlan &node : m_plan.nodes) {
@@ -150,22 +150,24 @@ QList<Result<LogFacts>> LogCluster::evidence() const
     return nodes;
 }
 
-QString LogCluster::tick()
+QString LogCluster::nextTimestamp()
 {
     static const QDateTime begin({2016, 9, 21}, {11, 0}, Qt::UTC);
     return begin.addSecs(++m_seconds).toString(u"yyyy-MM-dd HH:mm:ss"_s) + u",007"_s;
 }
 
-void LogCluster::member(const QString &at, const QString &node, const QString &what)
+void LogCluster::logMembershipChange(const QString &observer, const QString &node,
+                                     const QString &event)
 {
-    add(at, u"INFO"_s, kScheme, u"Member %1 [%2]: /%3"_s.arg(what, m_ids[node], addressOf(node)));
+    add(observer, u"INFO"_s, kMembershipLogger,
+        u"Member %1 [%2]: /%3"_s.arg(event, m_memberIds[node], addressOf(node)));
 }
 
-void LogCluster::elect(const QString &node)
+void LogCluster::electCoordinator(const QString &node)
 {
     m_coordinators.append(node);
-    add(node, u"INFO"_s, kHazelcast,
-        u"Elected this member [%1] as the Coordinator node"_s.arg(m_ids[node]));
+    add(node, u"INFO"_s, kHazelcastLogger,
+        u"Elected this member [%1] as the Coordinator node"_s.arg(m_memberIds[node]));
 }
 
 void LogCluster::startRoles(const NodePlan &node)
@@ -176,24 +178,25 @@ void LogCluster::startRoles(const NodePlan &node)
         u"Indexing Initialized: CLUSTERED {} | Current Node Indexing: "_s +
             (indexes ? u"Yes"_s : u"No"_s));
     if (node.roles.testFlag(Role::Analyzer)) {
-        add(node.id, u"INFO"_s, kSpark,
+        add(node.id, u"INFO"_s, kSparkLogger,
             u"Started SPARK MASTER in spark://%1:7077 with webUI port : 8081"_s.arg(node.ip));
-        add(node.id, u"INFO"_s, kSpark,
+        add(node.id, u"INFO"_s, kSparkLogger,
             u"Started Spark CLIENT in the cluster pointing to MASTERS spark://%1:7077 with the "
             "application name : CarbonAnalytics and UI port : 4040"_s.arg(node.ip));
     }
     if (node.roles.testFlag(Role::Receiver)) {
         add(node.id, u"INFO"_s,
             u"org.wso2.carbon.event.processor.manager.core.internal.HAManager"_s,
-            m_hasActive ? u"Became CEP HA Passive Member"_s : u"Became CEP HA Active Member"_s);
-        m_hasActive = true;
+            m_hasActiveReceiver ? u"Became CEP HA Passive Member"_s
+                                : u"Became CEP HA Active Member"_s);
+        m_hasActiveReceiver = true;
     }
 }
 
-QStringList LogCluster::upWith(const QString &node) const
+QStringList LogCluster::runningPeers(const QString &node) const
 {
     QStringList others;
-    for (const QString &other : m_up) {
+    for (const QString &other : m_runningNodes) {
         if (other != node && m_networks.value(other) == m_networks.value(node))
             others.append(other);
     }

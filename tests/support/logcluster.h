@@ -10,52 +10,53 @@
 
 namespace das::test {
 
-/// A first line of wso2carbon.log, as its log4j pattern writes it, with a line break.
+/// Returns the first line of a wso2carbon.log entry in the log4j format, with a line break.
 QByteArray logLine(const QString &time, const QString &level, const QString &logger,
                    const QString &message);
 
-/// Writes the logs of a cluster as its nodes start, stop and die. Texts are built from the patterns
-/// of the products (facts: logs, lines).
+/// Simulates the log files of a cluster whose nodes start, stop and crash. The messages follow the
+/// formats of the products (facts: logs, lines).
 class LogCluster {
 public:
     explicit LogCluster(const ClusterPlan &plan);
 
-    /// One run begins on the node; those that are up log it, if it shares their network.
+    /// Logs the start of `node`. Running nodes on the same network log that it joined.
     void start(const QString &node);
     void startAll();
-    void stop(const QString &node); ///< orderly
-    void kill(const QString &node); ///< its own log says nothing
-    /// Each side logs that the other left, and elects a coordinator.
+    void stop(const QString &node); ///< Logs an orderly shutdown of the node.
+    void kill(const QString &node); ///< Simulates a crash, which only the other nodes log.
+    /// Simulates a split brain between `side` and the other nodes. Each side logs that the other
+    /// side left, and the nodes in `side` elect a coordinator if needed.
     void split(const QStringList &side);
 
-    /// One more line in the node's log.
+    /// Appends a line to the log of `node`.
     void add(const QString &node, const QString &level, const QString &logger,
              const QString &message);
     void replace(const QString &node, const QByteArray &before, const QByteArray &after);
-    void forget(const QString &node) { m_logs.remove(node); }
+    void removeLog(const QString &node) { m_logs.remove(node); }
     void addToNetwork(const QString &node, int network) { m_networks[node] = network; }
 
     QByteArray log(const QString &node) const { return m_logs.value(node); }
-    /// What the logs tell, in the order of the plan; none for an empty log.
-    QList<Result<LogFacts>> evidence() const;
+    /// Returns the parsed log of each node in plan order, or an error for a node without a log.
+    QList<Result<LogFacts>> parsedLogs() const;
 
 private:
-    QString tick();
-    void member(const QString &at, const QString &node, const QString &what);
-    void elect(const QString &node);
+    QString nextTimestamp();
+    void logMembershipChange(const QString &observer, const QString &node, const QString &event);
+    void electCoordinator(const QString &node);
     void startRoles(const NodePlan &node);
-    QStringList upWith(const QString &node) const;
+    QStringList runningPeers(const QString &node) const;
     QString addressOf(const QString &node) const;
 
     ClusterPlan m_plan;
     QHash<QString, QByteArray> m_logs;
-    QHash<QString, QString> m_ids;
+    QHash<QString, QString> m_memberIds;
     QHash<QString, int> m_networks;
-    QStringList m_up;
+    QStringList m_runningNodes;
     QStringList m_coordinators;
-    bool m_hasActive = false;
+    bool m_hasActiveReceiver = false;
     int m_seconds = 0;
-    int m_runs = 0;
+    int m_startCount = 0;
 };
 
 } // namespace das::test

@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// What `work` makes of a session of root.
+/// Calls `work` with a root session. Logs a warning and returns false if either step fails.
 bool asRoot(int port, const QString &password, const std::function<bool(MySqlSession &)> &work)
 {
     const ProbeRun run({}, 30s, [](const ProbeReport &) {});
@@ -30,7 +30,7 @@ bool MariaDbServer::start(const QStringList &options)
     if (m_port == 0)
         m_port = freePort();
     if (isNew) {
-        // --force: a machine need not know its own name.
+        // With --force, the installation works even if the local host name does not resolve.
         runProgram(u"mariadb-install-db"_s,
                    {u"--no-defaults"_s, u"--force"_s, u"--datadir="_s + data, u"--user=root"_s,
                     u"--auth-root-authentication-method=normal"_s, u"--skip-test-db"_s});

@@ -6,29 +6,29 @@
 
 namespace das::test {
 
-/// A MariaDB server on a port of 127.0.0.1, with a data folder of its own. Its administrator
-/// is root, with kRootPassword.
+/// A MariaDB server on 127.0.0.1 with a temporary data folder. The administrator is "root", with
+/// the password kRootPassword.
 class MariaDbServer {
 public:
     static constexpr const char *kRootPassword = "r00t \"of' all\\";
 
-    /// 0: a free port.
+    /// If `port` is 0, start() chooses a free port.
     explicit MariaDbServer(int port = 0) : m_port(port) {}
 
-    /// Starts it with these options besides its own; also again, on the same data.
+    /// Starts or restarts the server with additional `options`. Returns false if it does not start.
     bool start(const QStringList &options = {});
     void stop() { m_process.stop(); }
-    /// Makes a certificate that nobody trusts; the options with which a server uses it.
+    /// Creates a self-signed certificate and returns the server options that enable TLS with it.
     QStringList tlsOptions();
     int port() const { return m_port; }
     QByteArray output() const { return m_process.output(); }
 
-    /// Runs statements as root; false, with a warning, where one failed.
+    /// Runs `statements` as root. Logs a warning and returns false if a statement fails.
     bool execute(const QStringList &statements);
-    /// The rows of one statement, run as root.
+    /// Runs `statement` as root and returns its rows, or an empty list if it fails.
     QList<QStringList> rows(const QString &statement);
 
-    /// Lets `plan` use this server.
+    /// Points the first connection of `plan` at this server, with the database user `user`.
     void use(ClusterPlan &plan, const QString &user) const;
 
 private:

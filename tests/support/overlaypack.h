@@ -5,7 +5,7 @@
 
 namespace das::test {
 
-/// A pack with the changes of one node applied to it.
+/// A read-only view of a product pack with the changes of one node applied.
 class OverlayPack final : public PackSource {
 public:
     OverlayPack(const PackSource &pack, NodeChanges changes);

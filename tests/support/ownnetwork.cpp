@@ -27,7 +27,7 @@ void write(const QString &path, const QByteArray &text)
         qFatal("cannot write %s", qPrintable(path));
 }
 
-bool raiseLoopback()
+bool enableLoopback()
 {
     const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     ifreq request{};
@@ -46,9 +46,9 @@ bool OwnNetwork::addAddress(const QByteArray &address)
     static int count = 0;
     ifreq request{};
     std::snprintf(request.ifr_name, sizeof request.ifr_name, "lo:%d", ++count);
-    sockaddr_in own{.sin_family = AF_INET, .sin_port = 0, .sin_addr = {}, .sin_zero = {}};
-    ::inet_pton(AF_INET, address.constData(), &own.sin_addr);
-    std::memcpy(&request.ifr_addr, &own, sizeof own);
+    sockaddr_in socketAddress{.sin_family = AF_INET, .sin_port = 0, .sin_addr = {}, .sin_zero = {}};
+    ::inet_pton(AF_INET, address.constData(), &socketAddress.sin_addr);
+    std::memcpy(&request.ifr_addr, &socketAddress, sizeof socketAddress);
     const bool isAdded = ::ioctl(socket, SIOCSIFADDR, &request) == 0;
     ::close(socket);
     return isAdded;
@@ -57,24 +57,25 @@ bool OwnNetwork::addAddress(const QByteArray &address)
 bool OwnNetwork::enter()
 {
     if (::unshare(CLONE_NEWNS | CLONE_NEWNET) != 0 ||
-        ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !raiseLoopback())
+        ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !enableLoopback())
         return false;
-    // Its systemd is none of ours: a deployment would make services there.
+    // Hide the host's systemd, so that a deployment cannot install services on this computer.
     if (QFile::exists(u"/run/systemd"_s) &&
         ::mount("none", "/run/systemd", "tmpfs", 0, nullptr) != 0)
         return false;
     setHosts({});
     setResolver({});
     write(m_folder.filePath(u"nsswitch.conf"_s), "hosts: files dns\n");
-    return use(u"hosts"_s) && use(u"resolv.conf"_s) && use(u"nsswitch.conf"_s);
+    return mountOverEtc(u"hosts"_s) && mountOverEtc(u"resolv.conf"_s) &&
+           mountOverEtc(u"nsswitch.conf"_s);
 }
 
-/// From now on /etc has our file of that name.
-bool OwnNetwork::use(const QString &name) const
+/// Bind-mounts the private file `name` over the file with the same name in /etc.
+bool OwnNetwork::mountOverEtc(const QString &name) const
 {
-    const QByteArray own = m_folder.filePath(name).toLocal8Bit();
-    const QByteArray theirs = "/etc/" + name.toLocal8Bit();
-    return ::mount(own.constData(), theirs.constData(), nullptr, MS_BIND, nullptr) == 0;
+    const QByteArray privateFile = m_folder.filePath(name).toLocal8Bit();
+    const QByteArray systemFile = "/etc/" + name.toLocal8Bit();
+    return ::mount(privateFile.constData(), systemFile.constData(), nullptr, MS_BIND, nullptr) == 0;
 }
 
 bool OwnNetwork::setHome(const QString &folder) const
@@ -89,7 +90,7 @@ bool OwnNetwork::setHome(const QString &folder) const
     const qsizetype at = text.indexOf(home, line);
     write(m_folder.filePath(u"passwd"_s),
           text.replace(at, home.size(), ':' + folder.toLocal8Bit() + ':'));
-    return use(u"passwd"_s);
+    return mountOverEtc(u"passwd"_s);
 }
 
 void OwnNetwork::setHosts(const QByteArray &text) const

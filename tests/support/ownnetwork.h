@@ -5,22 +5,23 @@
 
 namespace das::test {
 
-/// A network and an /etc of this thread's own, and of the threads that it starts from now on: only
-/// the loopback, the given hosts file and name servers, and nothing of the machine.
+/// Isolates the calling thread, and threads that it starts later, in new network and mount
+/// namespaces. They have only a loopback interface, a private hosts file and private DNS settings.
 class OwnNetwork {
 public:
-    /// False without the right to do so, which root has.
+    /// Enters the namespaces. Returns false on failure, for example without root privileges.
     bool enter();
-    /// Gives the loopback there one more address, such as "10.0.0.1"; others of its network lead
-    /// there too.
+    /// Adds `address`, such as "10.0.0.1", to the loopback interface. Other addresses of the same
+    /// subnet also become local. Returns false on failure.
     static bool addAddress(const QByteArray &address);
     void setHosts(const QByteArray &text) const;
     void setResolver(const QByteArray &text) const;
-    /// The account of the test has its home there: SSH does not ask HOME for it.
+    /// Sets the current user's home folder in a private /etc/passwd, because SSH ignores HOME.
+    /// Returns false on failure.
     bool setHome(const QString &folder) const;
 
 private:
-    bool use(const QString &name) const;
+    bool mountOverEtc(const QString &name) const;
 
     QTemporaryDir m_folder;
 };

@@ -17,19 +17,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool mountAt(const QString &place, const char *type, const QByteArray &options = {})
+bool mountAt(const QString &mountPoint, const char *type, const QByteArray &options = {})
 {
-    return QDir().mkpath(place) &&
-           ::mount(type, qPrintable(place), type, 0, options.constData()) == 0;
+    return QDir().mkpath(mountPoint) &&
+           ::mount(type, qPrintable(mountPoint), type, 0, options.constData()) == 0;
 }
 
 } // namespace
 
 OwnSystemd::~OwnSystemd()
 {
-    cut();
-    for (const QString &place : {u"root"_s, u"groups"_s, QString()})
-        ::umount2(qPrintable(m_folder.filePath(place)), MNT_DETACH);
+    powerOff();
+    for (const QString &mountPoint : {u"root"_s, u"groups"_s, QString()})
+        ::umount2(qPrintable(m_folder.filePath(mountPoint)), MNT_DETACH);
 }
 
 bool OwnSystemd::prepare()
@@ -45,13 +45,13 @@ bool OwnSystemd::prepare()
     QDir units(path(u"/lib/systemd/system"_s));
     for (const QString &wants : units.entryList({u"*.wants"_s}))
         QDir(units.filePath(wants)).removeRecursively();
-    const QString own = path(u"/etc/systemd/system"_s);
-    return QDir(own).removeRecursively() && QDir().mkpath(own);
+    const QString localUnits = path(u"/etc/systemd/system"_s);
+    return QDir(localUnits).removeRecursively() && QDir().mkpath(localUnits);
 }
 
 bool OwnSystemd::boot()
 {
-    // It makes its control groups below the one that it begins in.
+    // systemd creates its control groups below the group in which it starts.
     const QString group = m_folder.filePath(u"groups/"_s + QFileInfo(m_folder.path()).fileName());
     if (!QDir().mkpath(group))
         return false;
@@ -74,13 +74,13 @@ bool OwnSystemd::boot()
         20'000);
 }
 
-void OwnSystemd::cut()
+void OwnSystemd::powerOff()
 {
     if (!m_pid.isEmpty())
-        ::kill(m_pid.toInt(), SIGKILL); // and with it all that it started
+        ::kill(m_pid.toInt(), SIGKILL); // Killing the init process ends the whole container.
     m_process.waitForFinished();
     m_pid.clear();
-    // The next one would take what is left there for its own.
+    // Remove the remaining control groups, or the next boot would reuse them.
     for (const QFileInfo &group :
          QDir(m_folder.filePath(u"groups"_s))
              .entryInfoList({QFileInfo(m_folder.path()).fileName()}, QDir::Dirs))

@@ -5,31 +5,32 @@
 
 namespace das::test {
 
-/// A machine that systemd runs: the files of this one, where changes are seen by nobody else, with
-/// none of its services.
+/// A container that boots systemd on a private overlay of this computer's file system. None of this
+/// computer's services are enabled in the container.
 class OwnSystemd {
 public:
     ~OwnSystemd();
 
-    /// False without the right to do so, which root has. Only the calling thread sees its files.
+    /// Mounts the container's file system, which only the calling thread can see. Returns false on
+    /// failure, for example without root privileges.
     bool prepare();
-    /// Until all services are started that start with the machine.
+    /// Boots the container and waits for its services. Returns false if that takes over 20 seconds.
     bool boot();
-    /// As a power cut does it.
-    void cut();
+    /// Kills all processes in the container, like a power failure.
+    void powerOff();
 
-    /// Where a file of that machine is found from here.
+    /// Returns the path outside the container for the container's absolute path `file`.
     QString path(const QString &file) const
     {
         return m_folder.filePath(QStringLiteral("root") + file);
     }
-    /// What the command says there; its exit code goes to `exitCode`.
+    /// Runs `command` in the container and returns its output. Sets `exitCode` unless it is null.
     QString run(const QStringList &command, int *exitCode = nullptr) const;
 
 private:
     QTemporaryDir m_folder;
     QProcess m_process;
-    QString m_pid; ///< of its systemd
+    QString m_pid; ///< The process ID of the container's systemd; empty if it is not running.
 };
 
 } // namespace das::test

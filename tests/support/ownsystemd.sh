@@ -1,5 +1,5 @@
 #!/bin/sh
-# Boots systemd on the files below $1/root, in namespaces and control groups of its own.
+# Boots systemd with $1/root as its root folder. OwnSystemd::boot() runs this script in new namespaces.
 set -e
 root=$1/root
 mount -t proc proc "$root/proc"

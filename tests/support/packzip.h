@@ -5,16 +5,18 @@
 
 namespace das::test {
 
-/// Writes a pack zip with support/packzip.py: the sample pack's files, and what `options` ask for.
-/// False with the reason on the test's output.
+/// Writes a product pack zip with the sample pack's files, passing `options` to support/packzip.py.
+/// Returns false on failure; the script prints the reason to standard error.
 bool makePackZip(const QString &path, const QStringList &options);
 
-/// How a zip differs from another, as Python's zipfile sees both.
+/// The differences between two zip files, according to Python's zipfile module.
 struct ZipDifference {
-    QStringList differing; ///< entries of the first whose attributes or compressed bytes differ
+    QStringList differing; ///< The source entries whose attributes or compressed bytes changed.
     QStringList added;
-    bool isRestSame = false; ///< order, and the comment of the zip
+    bool hasSameOrderAndComment =
+        false; /// Whether each unchanged entry keeps its offset within a 4 KiB block.
 };
+/// Compares two zip files. Returns a default-constructed value if the comparison script fails.
 ZipDifference compareZips(const QString &source, const QString &result);
 
 } // namespace das::test

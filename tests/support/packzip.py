@@ -1,10 +1,10 @@
-"""Packs for tests and benchmarks, written and read by another library than the program's.
+"""Writes and compares product pack zips for tests and benchmarks, independently of the program's zip library.
 
 packzip.py make SAMPLE OUT [--odd] [--zip64] [--streamed] [--scripts] [--megabytes N] [--files N]
     Writes the files of the sample pack and others to a zip with the top folder "wso2das-3.0.0".
 packzip.py compare SOURCE RESULT
-    Prints, as JSON, the entries that differ in any way, those that are new, and whether the rest (order,
-    comment of the zip) is the same.
+    Prints, as JSON, the changed entries, the new entries, and whether the entry order and the archive
+    comment are unchanged.
 """
 
 import argparse
@@ -20,7 +20,7 @@ DATE = (2016, 2, 29, 23, 59, 58)
 
 
 class RawName(zipfile.ZipInfo):
-    """An entry whose name is these bytes, whatever their encoding, without the flag of UTF-8."""
+    """A zip entry whose name is stored as raw bytes, without the UTF-8 flag."""
 
     def __init__(self, name):
         super().__init__(repr(name), DATE)
@@ -30,8 +30,8 @@ class RawName(zipfile.ZipInfo):
         return self.raw, self.flag_bits
 
 
-class Stream(io.FileIO):
-    """Cannot seek: the sizes of each entry come behind its data."""
+class UnseekableFile(io.FileIO):
+    """A file that cannot seek, which makes zipfile write the sizes of each entry after its data."""
 
     def seek(self, *_):
         raise OSError("cannot seek")
@@ -48,7 +48,7 @@ def entry(name, mode=0o644, kind=stat.S_IFREG, method=zipfile.ZIP_DEFLATED):
     return info
 
 
-def add_odd(target):
+def add_unusual_entries(target):
     for folder in ("", "empty folder/"):
         info = entry(folder, 0o755, stat.S_IFDIR, zipfile.ZIP_STORED)
         info.external_attr |= 0x10
@@ -73,13 +73,13 @@ def add_odd(target):
 
 
 def add_scripts(target):
-    """Stand-ins for those that make the tables."""
+    """Adds small substitutes for the SQL scripts that create the product's tables."""
     target.writestr(entry("dbscripts/mysql.sql"), b"CREATE TABLE REG_PATH (\nID INTEGER\n);\n")
     target.writestr(entry("dbscripts/metrics/mysql.sql"), b"CREATE TABLE METRIC_GAUGE (ID INTEGER);\n")
 
 
 def add_zip64(target):
-    """More entries than the old format counts, and one with the long form of its sizes."""
+    """Adds more entries than a zip without ZIP64 can hold, and one entry with ZIP64 size fields."""
     with target.open(entry("long.bin"), "w", force_zip64=True) as file:
         file.write(b"in the long form")
     for number in range(66000):
@@ -87,8 +87,8 @@ def add_zip64(target):
 
 
 def make(arguments):
-    numbers = random.Random(6)
-    file = Stream(arguments.out, "w") if arguments.streamed else arguments.out
+    generator = random.Random(6)
+    file = UnseekableFile(arguments.out, "w") if arguments.streamed else arguments.out
     with zipfile.ZipFile(arguments.sample) as sample, zipfile.ZipFile(file, "w") as target:
         files = [info for info in sample.infolist() if not info.is_dir()]
         half = len(files) // 2
@@ -97,23 +97,23 @@ def make(arguments):
         for info in files[:half]:
             copy(info)
         if arguments.odd:
-            add_odd(target)
+            add_unusual_entries(target)
         if arguments.scripts:
             add_scripts(target)
         if arguments.zip64:
             add_zip64(target)
-        # as the jars of a pack: long entries that are compressed already
+        # Large incompressible entries imitate the jars of a real product pack.
         for number in range(arguments.files if arguments.megabytes else 0):
             size = arguments.megabytes * 1000000 // arguments.files
             target.writestr(
                 entry(f"repository/components/plugins/part-{number}.jar", method=zipfile.ZIP_STORED),
-                numbers.randbytes(size))
+                generator.randbytes(size))
         for info in files[half:]:
             copy(info)
 
 
 def stored_bytes(file, info):
-    """What stands behind the local header, still compressed."""
+    """Returns the compressed data of an entry, which follows its local header."""
     file.seek(info.header_offset)
     header = file.read(30)
     name, extra = struct.unpack("<HH", header[26:30])
@@ -121,16 +121,16 @@ def stored_bytes(file, info):
     return file.read(info.compress_size)
 
 
-def facts(file, info):
-    sizes_behind = 0x08
-    return (info.flag_bits & ~sizes_behind, info.compress_type, info.CRC, info.file_size, info.date_time,
+def entry_attributes(file, info):
+    data_descriptor_flag = 0x08
+    return (info.flag_bits & ~data_descriptor_flag, info.compress_type, info.CRC, info.file_size, info.date_time,
             info.create_system, info.external_attr, info.extra, info.comment, stored_bytes(file, info))
 
 
 def compare(arguments):
     with zipfile.ZipFile(arguments.source) as old, zipfile.ZipFile(arguments.result) as new:
-        before = {info.orig_filename: facts(old.fp, info) for info in old.infolist()}
-        after = {info.orig_filename: facts(new.fp, info) for info in new.infolist()}
+        before = {info.orig_filename: entry_attributes(old.fp, info) for info in old.infolist()}
+        after = {info.orig_filename: entry_attributes(new.fp, info) for info in new.infolist()}
         print(json.dumps({
             "differing": sorted(name for name in before if before[name] != after.get(name)),
             "new": sorted(name for name in after if name not in before),
@@ -140,19 +140,19 @@ def compare(arguments):
 
 parser = argparse.ArgumentParser()
 verbs = parser.add_subparsers(required=True)
-maker = verbs.add_parser("make")
-maker.add_argument("sample")
-maker.add_argument("out")
-maker.add_argument("--odd", action="store_true")
-maker.add_argument("--zip64", action="store_true")
-maker.add_argument("--streamed", action="store_true")
-maker.add_argument("--scripts", action="store_true")
-maker.add_argument("--megabytes", type=int, default=0)
-maker.add_argument("--files", type=int, default=100)
-maker.set_defaults(run=make)
-comparer = verbs.add_parser("compare")
-comparer.add_argument("source")
-comparer.add_argument("result")
-comparer.set_defaults(run=compare)
-chosen = parser.parse_args()
-chosen.run(chosen)
+make_parser = verbs.add_parser("make")
+make_parser.add_argument("sample")
+make_parser.add_argument("out")
+make_parser.add_argument("--odd", action="store_true")
+make_parser.add_argument("--zip64", action="store_true")
+make_parser.add_argument("--streamed", action="store_true")
+make_parser.add_argument("--scripts", action="store_true")
+make_parser.add_argument("--megabytes", type=int, default=0)
+make_parser.add_argument("--files", type=int, default=100)
+make_parser.set_defaults(run=make)
+compare_parser = verbs.add_parser("compare")
+compare_parser.add_argument("source")
+compare_parser.add_argument("result")
+compare_parser.set_defaults(run=compare)
+options = parser.parse_args()
+options.run(options)

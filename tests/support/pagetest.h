@@ -14,7 +14,7 @@
 
 namespace das::test {
 
-/// A page on screen over a session with a sample plan, in which there is nothing to test.
+/// Shows one wizard page with its own session and a sample plan. Connection tests are disabled.
 template <typename Page>
 struct PageOnScreen {
     explicit PageOnScreen(const ClusterPlan &plan = samplePlan(Pattern::FullyDistributed,
@@ -29,11 +29,11 @@ struct PageOnScreen {
         page->initializePage();
         page->show();
     }
-    /// A field that loses the focus still needs its page.
+    /// Hides the page first, because a field that loses the focus still accesses its page.
     ~PageOnScreen() { page->hide(); }
     Q_DISABLE_COPY_MOVE(PageOnScreen)
 
-    /// The widget of that objectName; the test ends if there is none.
+    /// Returns the widget with the object name `name`. Aborts the test if no such widget exists.
     template <typename Widget>
     Widget *find(const char *name) const
     {
@@ -43,7 +43,7 @@ struct PageOnScreen {
         return widget;
     }
 
-    /// Types over what a field holds and ends with Return.
+    /// Replaces the text of the line edit `name` by typing `text`, and presses Return.
     void fill(const char *name, const QString &text) const
     {
         auto *edit = find<QLineEdit>(name);

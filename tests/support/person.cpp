@@ -21,35 +21,35 @@ QMap<QString, QByteArray> filesIn(const QString &folder)
     return files;
 }
 
-Person::Person(const ClusterPlan &plan) : m_driver(plan)
+SimulatedUser::SimulatedUser(const ClusterPlan &plan) : m_driver(plan)
 {
     m_driver.wizard().resize(1180, 800);
 }
 
-void Person::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
+void SimulatedUser::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
     QTest::keyClick(m_driver.wizard().windowHandle(), key, modifiers);
 }
 
-void Person::type(const QString &text)
+void SimulatedUser::type(const QString &text)
 {
     for (const char character : text.toLatin1())
         QTest::keyClick(m_driver.wizard().windowHandle(), character);
 }
 
-void Person::click(const QString &name)
+void SimulatedUser::click(const QString &name)
 {
     auto *widget = m_driver.find(name);
     QVERIFY(widget != nullptr);
     clickAt(widget, widget->rect().center());
 }
 
-void Person::clickTab(QTabBar *tabs, int tab)
+void SimulatedUser::clickTab(QTabBar *tabs, int tab)
 {
     clickAt(tabs, tabs->tabRect(tab).center());
 }
 
-void Person::clickCell(QAbstractItemView *view, int row, int column)
+void SimulatedUser::clickCell(QAbstractItemView *view, int row, int column)
 {
     const QModelIndex cell = view->model()->index(row, column);
     view->scrollTo(cell);
@@ -57,7 +57,7 @@ void Person::clickCell(QAbstractItemView *view, int row, int column)
     QCOMPARE(view->currentIndex(), cell);
 }
 
-void Person::fill(const QString &name, const QString &text)
+void SimulatedUser::fill(const QString &name, const QString &text)
 {
     click(name);
     press(Qt::Key_A, Qt::ControlModifier);
@@ -65,7 +65,7 @@ void Person::fill(const QString &name, const QString &text)
     press(Qt::Key_Tab);
 }
 
-void Person::fillCell(QAbstractItemView *view, int row, int column, const QString &text)
+void SimulatedUser::fillCell(QAbstractItemView *view, int row, int column, const QString &text)
 {
     clickCell(view, row, column);
     type(text);
@@ -73,14 +73,15 @@ void Person::fillCell(QAbstractItemView *view, int row, int column, const QStrin
     QCOMPARE(view->model()->index(row, column).data().toString(), text);
 }
 
-void Person::goOnTo(const QString &step)
+void SimulatedUser::continueTo(const QString &step)
 {
-    QTRY_VERIFY2_WITH_TIMEOUT(m_driver.isNextEnabled(), qPrintable(m_driver.reason()), kComputing);
+    QTRY_VERIFY2_WITH_TIMEOUT(m_driver.isNextEnabled(), qPrintable(m_driver.reason()),
+                              kBackgroundWorkTimeoutMs);
     click(u"nextButton"_s);
     QCOMPARE(m_driver.step(), step);
 }
 
-void Person::clickAt(QWidget *widget, const QPoint &place)
+void SimulatedUser::clickAt(QWidget *widget, const QPoint &place)
 {
     QVERIFY2(widget->isVisible() && widget->isEnabled(), qPrintable(widget->objectName()));
     QTest::mouseClick(widget->window()->windowHandle(), Qt::LeftButton, {},

@@ -10,18 +10,18 @@
 
 namespace das::test {
 
-/// How long a computation may take on a slow machine in a build with sanitizers, in ms.
-inline constexpr int kComputing = 60000;
+/// The timeout in milliseconds for background work, enough for a slow machine with sanitizers.
+inline constexpr int kBackgroundWorkTimeoutMs = 60000;
 
-/// Path below the folder and bytes of every file.
+/// Returns the contents of all files below `folder`, keyed by relative path.
 QMap<QString, QByteArray> filesIn(const QString &folder);
 
-/// Someone before the program's window, with a mouse and a keyboard and nothing else: events go to
-/// the window, which finds out itself what is hit and what has the focus.
-class Person {
+/// Simulates a user who operates the wizard with a mouse and a keyboard. Events are sent to the
+/// window rather than to widgets, so Qt's hit testing and focus handling apply.
+class SimulatedUser {
 public:
-    /// The wizard begins with `plan`.
-    explicit Person(const ClusterPlan &plan);
+    /// Opens the wizard with `plan`.
+    explicit SimulatedUser(const ClusterPlan &plan);
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
     WizardDriver &driver() { return m_driver; }
@@ -32,11 +32,11 @@ public:
     void click(const QString &name);
     void clickTab(QTabBar *tabs, int tab);
     void clickCell(QAbstractItemView *view, int row, int column);
-    /// Clicks the field, types over what it holds and leaves it.
+    /// Clicks the field `name`, replaces its text by typing `text`, and presses Tab.
     void fill(const QString &name, const QString &text);
     void fillCell(QAbstractItemView *view, int row, int column, const QString &text);
-    /// Clicks Next once it can be clicked.
-    void goOnTo(const QString &step);
+    /// Waits until Next is enabled, clicks it, and verifies that the wizard shows the page `step`.
+    void continueTo(const QString &step);
 
 private:
     void clickAt(QWidget *widget, const QPoint &place);

@@ -11,7 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Debian keeps them by version, none on the path.
+/// Returns the path of a PostgreSQL program. Debian installs these in a versioned folder, not in
+/// PATH.
 QString serverProgram(const QString &name)
 {
     const QDir versions(u"/usr/lib/postgresql"_s);
@@ -21,8 +22,9 @@ QString serverProgram(const QString &name)
                            : versions.filePath(found.first() + u"/bin/"_s + name);
 }
 
-/// It refuses to run as root: then nobody runs it, and it ends with this process all the same.
-QStringList asServer(const QString &program, const QStringList &arguments)
+/// Returns the command line for a server program. PostgreSQL refuses to run as root, so root runs
+/// it as the user "nobody". The program is still killed when the test process ends.
+QStringList serverCommandLine(const QString &program, const QStringList &arguments)
 {
     const QStringList call = QStringList(serverProgram(program)) + arguments;
     return ::geteuid() != 0 ? call
@@ -31,7 +33,7 @@ QStringList asServer(const QString &program, const QStringList &arguments)
                                   call;
 }
 
-void giveAway(const QString &path)
+void chownToNobody(const QString &path)
 {
     const passwd *user = ::geteuid() == 0 ? ::getpwnam("nobody") : nullptr;
     if (user != nullptr && ::chown(path.toLocal8Bit().constData(), user->pw_uid, user->pw_gid) != 0)
@@ -57,11 +59,11 @@ bool PostgresProcess::start(const QStringList &options)
                 u"-subj"_s, u"/CN=elsewhere.invalid"_s, u"-keyout"_s, key, u"-out"_s, certificate});
     m_process.writeFile(u"password"_s, kRootPassword);
     for (const QString &path : {m_process.folder(), key, certificate, password})
-        giveAway(path);
-    const QStringList make = asServer(
+        chownToNobody(path);
+    const QStringList initCommand = serverCommandLine(
         u"initdb"_s, {u"--pgdata="_s + data, u"--username=postgres"_s, u"--pwfile="_s + password,
                       u"--auth=md5"_s, u"--encoding=UTF8"_s, u"--locale=C"_s, u"--no-sync"_s});
-    if (runProgram(make.first(), make.mid(1)).isEmpty())
+    if (runProgram(initCommand.first(), initCommand.mid(1)).isEmpty())
         return false;
     QStringList settings{u"listen_addresses=127.0.0.1"_s,
                          u"unix_socket_directories="_s,
@@ -73,8 +75,8 @@ bool PostgresProcess::start(const QStringList &options)
     QStringList arguments{u"-D"_s, data, u"-p"_s, QString::number(m_port)};
     for (const QString &setting : settings + options)
         arguments += {u"-c"_s, setting};
-    const QStringList serve = asServer(u"postgres"_s, arguments);
-    return m_process.start(serve.first(), serve.mid(1), m_port);
+    const QStringList serverCommand = serverCommandLine(u"postgres"_s, arguments);
+    return m_process.start(serverCommand.first(), serverCommand.mid(1), m_port);
 }
 
 QByteArray PostgresProcess::run(const QStringList &statements, const QString &database)

@@ -5,23 +5,24 @@
 
 namespace das::test {
 
-/// A PostgreSQL server on a free port of 127.0.0.1, with a data folder of its own and TLS. Its
-/// administrator is postgres, with kRootPassword.
+/// A PostgreSQL server with TLS on a free port of 127.0.0.1, with a temporary data folder. The
+/// administrator is "postgres", with the password kRootPassword.
 class PostgresProcess {
 public:
     static constexpr const char *kRootPassword = "r00t";
 
     static bool isInstalled();
+    /// Starts the server with additional "name=value" settings. Returns false if it does not start.
     bool start(const QStringList &options);
     int port() const { return m_port; }
     QByteArray output() const { return m_process.output(); }
 
-    /// Runs statements in a database as its administrator; what they print, fields apart by "|".
-    /// With a warning where one failed.
+    /// Runs `statements` as the administrator and returns psql's output, with "|" between fields.
+    /// Logs a warning and returns an empty array if a statement fails.
     QByteArray run(const QStringList &statements,
                    const QString &database = QStringLiteral("postgres"));
 
-    /// Lets `plan` use this server.
+    /// Points the first connection of `plan` at this server, with the database user `user`.
     void use(ClusterPlan &plan, const QString &user) const;
 
 private:

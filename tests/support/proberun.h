@@ -4,9 +4,10 @@
 
 namespace das::test {
 
-/// Runs a task here and now; its reports, with those that were not made as skipped.
-inline QList<ProbeReport> reportsOf(const ProbeTask &task,
-                                    std::chrono::milliseconds budget = std::chrono::seconds(10))
+/// Runs `task` synchronously and returns its reports. Checks that did not run are reported as
+/// skipped.
+inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
+                                       std::chrono::milliseconds budget = std::chrono::seconds(10))
 {
     QList<ProbeReport> reports;
     ProbeRun run(task, budget, [&reports](const ProbeReport &report) { reports.append(report); });
@@ -15,7 +16,7 @@ inline QList<ProbeReport> reportsOf(const ProbeTask &task,
     return reports;
 }
 
-/// The report of one check; an empty one if there is none.
+/// Returns the report for the check with the ID `check`, or an empty report if none exists.
 inline ProbeReport reportOf(const QList<ProbeReport> &reports, const QString &check)
 {
     for (const ProbeReport &report : reports) {
@@ -25,7 +26,7 @@ inline ProbeReport reportOf(const QList<ProbeReport> &reports, const QString &ch
     return {};
 }
 
-/// Everything a report says, for searching and for messages of failures.
+/// Formats `reports` as text, one line each, for substring checks and failure messages.
 inline QString textOf(const QList<ProbeReport> &reports)
 {
     QString text;

@@ -17,14 +17,14 @@ QString packagingFile(const QString &path)
     return sourceFolder() + u"/packaging/"_s + path;
 }
 
-/// The lines that a shell prints; one line that says why where it complains.
-QStringList linesOf(const QString &shell, const QStringList &arguments, const QString &folder = {},
-                    const QString &path = {})
+/// Runs a shell and returns its output lines. On an error, returns the error text as the only item.
+QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
+                             const QString &folder = {}, const QString &path = {})
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"PATH"_s, path + u':' + environment.value(u"PATH"_s));
-    environment.insert(u"HOME"_s, folder); // no settings of somebody
+    environment.insert(u"HOME"_s, folder); // Ignore the user's shell configuration.
     process.setProcessEnvironment(environment);
     process.setWorkingDirectory(folder);
     process.start(shell, arguments);
@@ -50,7 +50,7 @@ QString manSection(const QString &source, const QString &title)
     const qsizetype start = source.indexOf(title);
     if (start < 0)
         return {};
-    const QString level = title.left(4); // ".SH "
+    const QString level = title.left(4); // The heading macro, ".SH " or ".SS ".
     const qsizetype end =
         source.indexOf(QRegularExpression(level == u".SS "_s ? u"\n\\.S[SH] "_s : u"\n\\.SH "_s),
                        start + title.size());
@@ -85,7 +85,7 @@ QStringList completedByBash(const QStringList &line, const QString &folder, cons
         function=${function#*-F }
         ${function% *} "$1" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
         printf '%s\n' "${COMPREPLY[@]}")"_s;
-    return linesOf(
+    return shellOutputLines(
         u"bash"_s,
         QStringList{u"--norc"_s, u"-c"_s, script, packagingFile(u"completion/"_s + line.first())} +
             line,
@@ -95,19 +95,19 @@ QStringList completedByBash(const QStringList &line, const QString &folder, cons
 QStringList completedByFish(const QStringList &line, const QString &folder, const QString &path)
 {
     const QString file = packagingFile(u"completion/"_s + line.first() + u".fish"_s);
-    QStringList offers =
-        linesOf(u"fish"_s,
-                {u"--no-config"_s, u"-c"_s, u"source $argv[1]; complete -C $argv[2]"_s, file,
-                 line.join(u' ')},
-                folder, path);
-    for (QString &offer : offers)
-        offer = offer.section(u'\t', 0, 0);
-    return offers;
+    QStringList completions =
+        shellOutputLines(u"fish"_s,
+                         {u"--no-config"_s, u"-c"_s, u"source $argv[1]; complete -C $argv[2]"_s,
+                          file, line.join(u' ')},
+                         folder, path);
+    for (QString &completion : completions)
+        completion = completion.section(u'\t', 0, 0);
+    return completions;
 }
 
 QStringList zshSpecifications(const QString &program, const QString &verb)
 {
-    // What the completion hands to zsh's own functions.
+    // The script replaces zsh's completion functions with stubs that print their arguments.
     const QString script = uR"(
         words=($1)
         _arguments() {
@@ -121,8 +121,8 @@ QStringList zshSpecifications(const QString &program, const QString &verb)
         }
         _describe() { print -rl -- ${(P)2} }
         source $0)"_s;
-    return linesOf(u"zsh"_s,
-                   {u"-f"_s, u"-c"_s, script, packagingFile(u"completion/_"_s + program), verb});
+    return shellOutputLines(
+        u"zsh"_s, {u"-f"_s, u"-c"_s, script, packagingFile(u"completion/_"_s + program), verb});
 }
 
 } // namespace das::test

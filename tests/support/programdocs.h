@@ -8,27 +8,28 @@
 
 namespace das::test {
 
-/// The source of packaging/man/NAME.1, with plain dashes.
+/// Returns the source of packaging/man/NAME.1, with escaped hyphens replaced by plain hyphens.
 QString manPage(const QString &name);
 
-/// The part of a man page's source from the heading `title` to the next one of its level.
+/// Returns the man page section that starts with the heading `title`, or an empty string.
 QString manSection(const QString &source, const QString &title);
 
-/// The options that stand in a text: "--out".
+/// Returns the long options, such as "--out", that occur in `text`.
 QSet<QString> optionsIn(const QString &text);
 
-/// The options of a verb.
+/// Returns the long options that `command` accepts.
 QSet<QString> optionsOf(const Command &command);
 
-/// What a shell offers for the last word of `line`, whose first is the program. It runs in
-/// `folder`, and finds programs in `path` first. Bash wants "=" as a word of its own.
+/// Returns the shell's completions for the last word of `line`, which starts with the program name.
+/// The shell runs in `folder`, with `path` prepended to PATH. For Bash, "=" must be a separate
+/// word.
 QStringList completedByBash(const QStringList &line, const QString &folder = {},
                             const QString &path = {});
 QStringList completedByFish(const QStringList &line, const QString &folder = {},
                             const QString &path = {});
 
-/// What zsh's completion of `program` knows: its specifications for the words behind `verb`, or for
-/// the first word where that is empty.
+/// Returns the specifications that the zsh completion of `program` defines for the arguments of
+/// `verb`, or for the first argument if `verb` is empty.
 QStringList zshSpecifications(const QString &program, const QString &verb = {});
 
 } // namespace das::test

@@ -7,8 +7,8 @@
 
 namespace das::test {
 
-/// A plan that somebody may have: each kind of server and form of URL, accounts by purpose and
-/// node, schemas, several servers, mixes of roles. It holds only what the product writes.
+/// Returns a random, realistic plan for `profile`. The plans vary in database types, URL forms,
+/// users, schemas, connections and node roles, and use only settings that the product supports.
 ClusterPlan randomPlan(const ProductProfile &profile, QRandomGenerator &random);
 
 } // namespace das::test

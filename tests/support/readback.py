@@ -1,8 +1,8 @@
-"""Reads what was written from a plan, with parsers that are not the program's.
+"""Checks the files generated from a plan, using parsers that are independent of the program.
 
 readback.py < MANIFEST: {"harmless": TEXT, "reference": FOLDER, "cases": [{"value": TEXT, "folder": FOLDER}]}
-Each folder is read into texts; those of a case have to be those of the reference with the value in
-place of the harmless text. Prints, as JSON, a line for each that is not.
+Each folder is parsed into lists of strings. A case must yield the strings of the reference folder, with
+its value in place of the harmless text. Prints a JSON list with one message for each file that differs.
 """
 
 import csv
@@ -21,7 +21,7 @@ PASSWORDS = ("das_mysql_password", "das_svn_password")
 
 
 class Unsafe(str):
-    """What Ansible takes as it is."""
+    """A YAML string with the !unsafe tag, which Ansible does not evaluate as a template."""
 
 
 class Loader(yaml.SafeLoader):
@@ -31,12 +31,12 @@ class Loader(yaml.SafeLoader):
 Loader.add_constructor("!unsafe", lambda loader, node: Unsafe(loader.construct_scalar(node)))
 
 
-def flat(value, path=""):
-    """Every text of nested lists and maps, behind the keys that lead to it."""
+def flatten(value, path=""):
+    """Flattens nested lists and dictionaries into a list of alternating key paths and values."""
     if isinstance(value, dict):
-        return [text for key, inner in value.items() for text in flat(inner, path + "/" + key)]
+        return [text for key, inner in value.items() for text in flatten(inner, path + "/" + key)]
     if isinstance(value, list):
-        return [text for inner in value for text in flat(inner, path + "/-")]
+        return [text for inner in value for text in flatten(inner, path + "/-")]
     return [path, str(value)]
 
 
@@ -55,7 +55,7 @@ def read_yaml(path):
             assert isinstance(value, Unsafe), "Ansible would evaluate " + value
 
     check(content)
-    return flat(content)
+    return flatten(content)
 
 
 def read_xml(path):
@@ -67,7 +67,7 @@ def read_xml(path):
 
 
 def read_svg(path):
-    """Texts are cut there; what counts is that no value becomes an element or an attribute."""
+    """Checks that no value became an element or attribute. Labels are truncated, so no text is compared."""
     for element in ElementTree.parse(path).iter():
         tag = element.tag.split("}")[1]
         assert tag in ("svg", "title", "desc", "g", "rect", "text", "path", "polyline", "circle", "line"), tag
@@ -77,15 +77,15 @@ def read_svg(path):
     return []
 
 
-class Page(HTMLParser):
-    """Texts and attributes of a page; a drawing in it is read as a file of its own. The services after it are as short
-    as there: what counts is that no value becomes an element."""
+class HtmlTextCollector(HTMLParser):
+    """Collects the tags, attributes and texts of an HTML page. An embedded SVG is skipped, because it is also checked
+    as a separate file. Texts from the "Services" heading on are truncated, so only their tags are collected."""
 
     def __init__(self):
         super().__init__()
         self.texts = []
         self.in_drawing = False
-        self.is_short = False
+        self.is_truncated = False
 
     def handle_starttag(self, tag, attrs):
         self.in_drawing = self.in_drawing or tag == "svg"
@@ -96,13 +96,13 @@ class Page(HTMLParser):
         self.in_drawing = self.in_drawing and tag != "svg"
 
     def handle_data(self, data):
-        self.is_short = self.is_short or data == "Services"
-        if not self.in_drawing and not self.is_short:
+        self.is_truncated = self.is_truncated or data == "Services"
+        if not self.in_drawing and not self.is_truncated:
             self.texts.append(data)
 
 
 def read_html(path):
-    page = Page()
+    page = HtmlTextCollector()
     with open(path, encoding="utf-8") as file:
         page.feed(file.read())
     page.close()
@@ -110,7 +110,7 @@ def read_html(path):
 
 
 def read_properties(path):
-    """As java.util.Properties does."""
+    """Returns the keys and values of a properties file, parsed like java.util.Properties."""
     with open(path, encoding="latin-1", newline="") as file:
         lines = re.split(r"\r\n|\r|\n", file.read())
     texts = []
@@ -140,22 +140,22 @@ def read_csv(path):
 
 
 def read_script(path):
-    """What the variables and the table of files of apply.sh and rollback.sh hold."""
+    """Returns the values of the variables and of the file table in apply.sh or rollback.sh."""
     with open(path, encoding="utf-8") as file:
         head = file.read().split("\n# Exit codes:")[0]
     show = '\nshow() { for word; do printf "%s\\0" "$word"; done; }\n'
     show += 'show "$node" "$version_line" "$analytics_folder" "${symbolic_link:-}"\n'
     if "each_file()" in head:
         show += "each_file show\n"
-    done = subprocess.run(["sh", "-c", head + show], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.PIPE, check=False)
-    assert not done.stderr, done.stderr
-    words = done.stdout.decode("utf-8").split("\0")
+    result = subprocess.run(["sh", "-c", head + show], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                            stderr=subprocess.PIPE, check=False)
+    assert not result.stderr, result.stderr
+    words = result.stdout.decode("utf-8").split("\0")
     return [word for word in words if not re.fullmatch("[0-9a-f]{64}", word)]
 
 
 def words_of_commands(text):
-    """As a shell takes each line apart, or the line where what is quoted goes on in the next."""
+    """Splits each line into words like a shell. A line with an unclosed quote is kept whole."""
     words = []
     for line in text.replace("\\\n", "").splitlines():
         try:
@@ -171,8 +171,8 @@ def read_commands(path):
 
 
 def read_code_of_markdown(path):
-    """The words of the commands; what stands around them is Markdown's concern. A start that would be a long line is
-    left to start.sh, which is read too."""
+    """Returns the words of the shell code blocks in a Markdown file. Commands that start a server are skipped,
+    because a long start command is replaced by start.sh, which is checked separately."""
     with open(path, encoding="utf-8") as file:
         commands = "".join(re.findall(r"^```sh\n(.*?)^```$", file.read(), re.S | re.M))
     return words_of_commands(re.sub(r"^.*(?:/start\.sh|bin/wso2server\.sh .*)$", "", commands, flags=re.M))
@@ -183,7 +183,7 @@ def read_manifest(path):
         content = json.load(file)
     for entry in content["files"]:
         del entry["before"], entry["after"]
-    return flat(content)
+    return flatten(content)
 
 
 def read_lines(path):
@@ -198,27 +198,27 @@ READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (
 
 def read_folder(folder):
     texts = {}
-    for above, _, names in os.walk(folder):
+    for parent, _, names in os.walk(folder):
         for name in names:
-            path = os.path.join(above, name)
+            path = os.path.join(parent, name)
             reader = next(reader for end, reader in READERS if name.endswith(end))
             try:
                 texts[os.path.relpath(path, folder)] = reader(path)
-            except Exception as error:  # what it is, is told
+            except Exception as error: # The error appears in the output as a difference.
                 texts[os.path.relpath(path, folder)] = [f"{type(error).__name__}: {error}"]
     return texts
 
 
 manifest = json.load(sys.stdin)
-wanted = read_folder(manifest["reference"])
-complaints = []
+reference = read_folder(manifest["reference"])
+differences = []
 for case in manifest["cases"]:
-    put = lambda text: text.replace(manifest["harmless"], case["value"])
-    expected = {put(path): [put(text) for text in texts] for path, texts in wanted.items()}
+    substitute = lambda text: text.replace(manifest["harmless"], case["value"])
+    expected = {substitute(path): [substitute(text) for text in texts] for path, texts in reference.items()}
     found = read_folder(case["folder"])
     for path in sorted(set(expected) | set(found)):
         if expected.get(path) != found.get(path):
             pairs = zip(expected.get(path) or ["no such file"], found.get(path) or ["no such file"])
             first = next((pair for pair in pairs if pair[0] != pair[1]), ("", "another number of texts"))
-            complaints.append(f"{case['value']!r}: {path}: expected {first[0]!r}, found {first[1]!r}")
-print(json.dumps(complaints))
+            differences.append(f"{case['value']!r}: {path}: expected {first[0]!r}, found {first[1]!r}")
+print(json.dumps(differences))

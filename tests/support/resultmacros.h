@@ -4,14 +4,14 @@
 
 #include <QTest>
 
-/// Fails with the error's text unless the Result holds a value.
+/// Fails the test with the error message unless `result` holds a value.
 #define QVERIFY_OK(result)                                                                         \
     do {                                                                                           \
         const auto &dasResult = (result);                                                          \
         QVERIFY2(dasResult.has_value(), dasResult ? "" : qPrintable(dasResult.error().text()));    \
     } while (false)
 
-/// Fails unless the Result is an error whose text contains `part`.
+/// Fails the test unless `result` is an error whose message contains `part`.
 #define QVERIFY_ERROR(result, part)                                                                \
     do {                                                                                           \
         const auto &dasResult = (result);                                                          \

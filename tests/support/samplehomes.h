@@ -4,11 +4,11 @@
 
 namespace das::test {
 
-/// The sample plan of seven nodes whose homes are below `folder`, each with the sample pack's
-/// files; saved there as cluster.dasplan.
+/// Returns the sample plan with seven nodes and saves it as cluster.dasplan in `folder`. Unpacks
+/// the sample pack into an installation folder below `folder` for each node.
 ClusterPlan samplePlanWithHomes(const QString &folder);
 
-/// Where it was saved.
+/// Returns the path of the plan file that samplePlanWithHomes() saves in `folder`.
 QString samplePlanFile(const QString &folder);
 
 } // namespace das::test

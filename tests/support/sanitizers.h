@@ -1,7 +1,7 @@
 #pragma once
 
-// Whether the program is built with a sanitizer, which makes it slow and keeps what was freed: then
-// neither time nor memory is what people get.
+// DAS_HAS_SANITIZER is 1 in builds with the address or thread sanitizer. These builds are slow and
+// retain freed memory, so their time and memory measurements are not representative.
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 #define DAS_HAS_SANITIZER 1
 #elif defined(__has_feature)

@@ -12,12 +12,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kPatience = 120'000; // ms
-const QString kLauncher = u"/usr/libexec/at-spi-bus-launcher"_s;
-/// Debian's, which has the bindings.
+constexpr int kTimeoutMs = 120'000;
+const QString kAtSpiLauncher = u"/usr/libexec/at-spi-bus-launcher"_s;
+/// Debian's system Python, which has the AT-SPI bindings.
 const QString kPython = u"/usr/bin/python3"_s;
 
-void end(QProcess &process)
+void stopProcess(QProcess &process)
 {
     process.terminate();
     if (!process.waitForFinished(10'000))
@@ -31,20 +31,21 @@ ScreenReader::ScreenReader(QString wizard) : m_wizard(std::move(wizard)) {}
 
 ScreenReader::~ScreenReader()
 {
-    end(m_launcher);
-    end(m_display);
+    stopProcess(m_launcher);
+    stopProcess(m_display);
 }
 
-QString ScreenReader::missingPart()
+QString ScreenReader::missingDependency()
 {
     for (const QString &program : {u"Xvfb"_s, u"dbus-daemon"_s, u"python3"_s}) {
         if (findProgram(program).isEmpty())
             return program;
     }
-    if (!QFile::exists(kLauncher))
+    if (!QFile::exists(kAtSpiLauncher))
         return u"at-spi2-core"_s;
-    const QString needs = u"import gi; gi.require_version('Atspi', '2.0')"_s;
-    return QProcess::execute(kPython, {u"-c"_s, needs}) == 0 ? QString() : u"gir1.2-atspi-2.0"_s;
+    const QString importCheck = u"import gi; gi.require_version('Atspi', '2.0')"_s;
+    return QProcess::execute(kPython, {u"-c"_s, importCheck}) == 0 ? QString()
+                                                                   : u"gir1.2-atspi-2.0"_s;
 }
 
 bool ScreenReader::start()
@@ -52,7 +53,7 @@ bool ScreenReader::start()
     if (!m_session.start() || !startDisplay())
         return false;
     m_launcher.setProcessEnvironment(m_environment);
-    m_launcher.start(kLauncher, {u"--launch-immediately"_s});
+    m_launcher.start(kAtSpiLauncher, {u"--launch-immediately"_s});
     return m_launcher.waitForStarted() &&
            runVerb({u"sample"_s, u"--out"_s, m_session.path(u"plan"_s)}).exitCode == 0;
 }
@@ -67,8 +68,8 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
     reader.setProcessEnvironment(m_environment);
     reader.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     reader.start(kPython, QStringList{testFolder() + u"/support/screenreader.py"_s} + arguments);
-    reader.waitForFinished(kPatience);
-    end(wizard);
+    reader.waitForFinished(kTimeoutMs);
+    stopProcess(wizard);
     return QJsonDocument::fromJson(reader.readAllStandardOutput());
 }
 
@@ -76,13 +77,14 @@ bool ScreenReader::startDisplay()
 {
     m_display.start(u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-nolisten"_s, u"tcp"_s, u"-screen"_s,
                                 u"0"_s, u"1600x1200x24"_s});
-    if (!m_display.waitForReadyRead(kPatience))
+    if (!m_display.waitForReadyRead(kTimeoutMs))
         return false;
     m_environment = m_session.environment();
     m_environment.insert(u"DISPLAY"_s,
                          u':' + QString::fromLatin1(m_display.readAllStandardOutput().trimmed()));
     m_environment.insert(u"QT_QPA_PLATFORM"_s, u"xcb"_s);
-    m_environment.insert(u"PATH"_s, QString()); // with Ansible, Write signs in to the nodes
+    // Hide Ansible; otherwise the deployment page would sign in to the nodes.
+    m_environment.insert(u"PATH"_s, QString());
     m_environment.insert(u"QT_LINUX_ACCESSIBILITY_ALWAYS_ON"_s, u"1"_s);
     return true;
 }

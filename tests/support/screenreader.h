@@ -6,19 +6,20 @@
 
 namespace das::test {
 
-/// The wizard on a display and a bus of its own, and a screen reader that looks at it over AT-SPI.
+/// Runs the wizard on a private X display and D-Bus session, and inspects it through AT-SPI.
 class ScreenReader {
 public:
-    /// `wizard`: the program.
+    /// `wizard` is the path of the wizard's executable.
     explicit ScreenReader(QString wizard);
     ~ScreenReader();
 
-    /// What is not installed of all that this needs; empty: nothing is missing.
-    static QString missingPart();
+    /// Returns the name of a required program or package that is missing, or an empty string.
+    static QString missingDependency();
 
-    /// Starts the display and the bus of AT-SPI, and makes a sample plan with its pack.
+    /// Starts the display and the AT-SPI bus and creates a sample plan. Returns false on failure.
     bool start();
-    /// Opens the sample plan on that page; what screenreader.py prints with these arguments.
+    /// Opens the sample plan on `page`, runs screenreader.py with `arguments`, and returns the
+    /// script's JSON output. The document is null if the script fails.
     QJsonDocument read(const QString &page, const QStringList &arguments);
 
 private:

@@ -8,7 +8,7 @@
 
 namespace das::test {
 
-/// What one check of a scripted task reports; its id is the title in small letters.
+/// The result that one check of a scripted task reports. The check ID is the title in lower case.
 struct ScriptedCheck {
     QString title;
     ProbeStatus status = ProbeStatus::Passed;
@@ -17,12 +17,12 @@ struct ScriptedCheck {
     QJsonObject facts = {};
 };
 
-/// Lets scripted tasks go on, one check for each permit. As a real probe does, a task that waits
-/// notices within moments that it was cancelled.
+/// A semaphore that lets a scripted task report one check for each permit. Like a real probe, a
+/// waiting task notices a cancellation quickly.
 using Gate = std::shared_ptr<QSemaphore>;
 
-/// A task that reports what the script says and connects to nothing. `gate`: nullptr to report at
-/// once.
+/// Returns a task that reports the results in `script` without opening a connection. If `gate` is
+/// null, the task reports all results immediately.
 inline ProbeTask scriptedTask(const QString &probe, const QString &target, const QString &where,
                               const QList<ScriptedCheck> &script, const Gate &gate = {})
 {
@@ -34,8 +34,8 @@ inline ProbeTask scriptedTask(const QString &probe, const QString &target, const
         task.checks.append({check.title.toLower(), check.title});
     task.run = [script, gate](ProbeRun &run) {
         for (const ScriptedCheck &check : script) {
-            constexpr int kMoment = 10;
-            while (gate && !gate->tryAcquire(1, kMoment)) {
+            constexpr int kPollIntervalMs = 10;
+            while (gate && !gate->tryAcquire(1, kPollIntervalMs)) {
                 if (run.remainingMs() == 0)
                     return;
             }
@@ -45,7 +45,7 @@ inline ProbeTask scriptedTask(const QString &probe, const QString &target, const
     return task;
 }
 
-/// A task that says nothing until its budget is used up.
+/// Returns a task that reports nothing until it times out or is cancelled.
 inline ProbeTask hangingTask(const QString &probe, const QString &target, const QString &where)
 {
     return scriptedTask(probe, target, where, {{QStringLiteral("Answer"), ProbeStatus::Failed}},

@@ -15,19 +15,21 @@
 
 namespace das::test {
 
-/// What a script said, and how it ended.
+/// The exit code and the combined output of a shell script.
 struct ScriptRun {
     int exitCode = -1;
     QString output;
 };
 
-/// A home of three files and an unpacked bundle for it, in folders whose names a careless script
-/// trips over: one file that is edited and will hold a password, a launcher, and a new jar.
+/// A small installation folder and an unpacked node bundle for testing the bundle's scripts.
+///
+/// The paths contain quotes, spaces and dollar signs to expose quoting errors. The bundle edits a
+/// configuration file and a launcher, and adds a jar.
 struct ScriptHome {
     static constexpr unsigned kOwner = 1234;
 
-    explicit ScriptHome(const QString &place = QDir::tempPath(), unsigned owner = kOwner)
-        : folder(place + QStringLiteral("/das-setup-test-XXXXXX")),
+    explicit ScriptHome(const QString &parentFolder = QDir::tempPath(), unsigned owner = kOwner)
+        : folder(parentFolder + QStringLiteral("/das-setup-test-XXXXXX")),
           home(folder.filePath(QStringLiteral("das's \"home\" $HOME"))),
           bundle(folder.filePath(QStringLiteral("bun'dle  x")))
     {
@@ -40,13 +42,14 @@ struct ScriptHome {
         put(home + QStringLiteral("/bin/version.txt"), "WSO2 Data Analytics Server v3.0.0\r\n");
         put(home + u'/' + config, "stock\n", 0640);
         put(home + u'/' + launcher, "#!/bin/sh\n", 0755);
-        giveTo(owner);
-        ::chmod(qPrintable(folder.path()), 0755); // the owner gets there
+        setOwner(owner);
+        ::chmod(qPrintable(folder.path()),
+                0755); // Allow the owner to reach the installation folder.
         unpack();
     }
 
-    /// All that lies in the home, also what a test put there as root.
-    void giveTo(unsigned owner) const
+    /// Changes the owner of the installation folder and all its contents. Aborts without root.
+    void setOwner(unsigned owner) const
     {
         const QString user = QString::number(owner);
         if (QProcess::execute(QStringLiteral("chown"),
@@ -54,7 +57,7 @@ struct ScriptHome {
             qFatal("these tests need root");
     }
 
-    /// Writes a file and its folders.
+    /// Writes a file and creates its parent folders. Aborts on failure.
     static void put(const QString &path, const QByteArray &bytes, unsigned mode = 0644)
     {
         if (!QDir().mkpath(QFileInfo(path).path()) || !writeFile(path, bytes, kPublicFile) ||
@@ -62,7 +65,7 @@ struct ScriptHome {
             qFatal("cannot write %s", qPrintable(path));
     }
 
-    /// The bundle of `changes` takes the place of the one that lies there.
+    /// Replaces the unpacked bundle with a new bundle built from `changes`.
     void unpack() const
     {
         QDir(bundle).removeRecursively();
@@ -71,18 +74,19 @@ struct ScriptHome {
             put(bundle + u'/' + file.path, file.bytes, unsigned(file.mode));
     }
 
-    /// `shell` runs a script of the bundle; `prepare` in the new process before that.
+    /// Runs the bundle's `script` with the command `shell`. A non-empty `path` replaces PATH.
+    /// `prepare` is called in the child process before the shell starts.
     ScriptRun run(const QStringList &shell, const QString &script, const QStringList &options = {},
                   const QString &path = {}, const std::function<void()> &prepare = {}) const
     {
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        // The owner of the home goes on with "sh".
-        const qsizetype name =
+        // The script reruns itself as the folder's owner with "sh", which must be the same shell.
+        const qsizetype shellIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
         put(folder.filePath(QStringLiteral("shell/sh")),
-            "#!/bin/dash\nexec " + shell.mid(name).join(u' ').toUtf8() + " \"$@\"\n", 0755);
+            "#!/bin/dash\nexec " + shell.mid(shellIndex).join(u' ').toUtf8() + " \"$@\"\n", 0755);
         environment.insert(QStringLiteral("PATH"),
                            path.isEmpty() ? folder.filePath(QStringLiteral("shell:")) +
                                                 environment.value(QStringLiteral("PATH"))
@@ -93,8 +97,8 @@ struct ScriptHome {
                       shell.mid(1) + QStringList{bundle + QStringLiteral("/das-setup/") + script} +
                           options + QStringList{home});
         process.waitForFinished(-1);
-        const bool isDone = process.exitStatus() == QProcess::NormalExit;
-        return {isDone ? process.exitCode() : -1, QString::fromUtf8(process.readAll())};
+        const bool hasExitedNormally = process.exitStatus() == QProcess::NormalExit;
+        return {hasExitedNormally ? process.exitCode() : -1, QString::fromUtf8(process.readAll())};
     }
 
     const QString config = QStringLiteral("repository/conf/carbon.xml");

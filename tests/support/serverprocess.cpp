@@ -23,7 +23,7 @@ ServerProcess::ServerProcess()
     m_process.setProcessChannelMode(QProcess::MergedChannels);
     m_process.setWorkingDirectory(m_folder.path());
     m_process.setProcessEnvironment(QProcessEnvironment::systemEnvironment());
-    // A test that crashes leaves no server behind.
+    // The kernel kills the server if the test process crashes.
     m_process.setChildProcessModifier([] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); });
 }
 

@@ -6,28 +6,29 @@
 
 namespace das::test {
 
-/// The path of a program, also in the folders of system programs; empty where it is not installed.
+/// Returns the path of a program in PATH or an sbin folder, or an empty string if it is missing.
 QString findProgram(const QString &name);
 
-/// A server program that runs as long as this object lives, in a folder of its own.
+/// Runs a server program in a temporary folder. The destructor stops the server.
 class ServerProcess {
 public:
     ServerProcess();
     ~ServerProcess();
 
-    /// The server's folder, which goes when the server does.
+    /// Returns the server's working folder, which is deleted with this object.
     QString folder() const { return m_folder.path(); }
     QString path(const QString &name) const { return m_folder.filePath(name); }
     void writeFile(const QString &name, const QByteArray &bytes) const;
     void setEnvironment(const QString &name, const QString &value);
 
-    /// Starts it in the foreground; true once 127.0.0.1:`port` accepts connections.
+    /// Starts `program`, which must not daemonize, and waits until 127.0.0.1:`port` accepts
+    /// connections. Returns false if the program exits or is not ready within 60 seconds.
     bool start(const QString &program, const QStringList &arguments, int port);
-    /// Ends it as a crash would: no goodbye to anybody.
+    /// Kills the server without an orderly shutdown, to simulate a crash.
     void kill();
     void stop();
     qint64 processId() const { return m_process.processId(); }
-    /// What it printed, for the message of a failure.
+    /// Returns the server's output so far, for use in failure messages.
     QByteArray output() const;
 
 private:
@@ -35,32 +36,33 @@ private:
     QProcess m_process;
 };
 
-/// Runs a program to its end; its output, or nothing where it failed.
+/// Runs a program and returns its standard output. Logs a warning and returns an empty array if the
+/// program fails or takes longer than 60 seconds.
 QByteArray runProgram(const QString &program, const QStringList &arguments,
                       const QByteArray &input = {});
 
 } // namespace das::test
 
-/// Leaves the test because the machine lacks something; in CI, which sets DAS_REQUIRE_SERVERS, that
-/// fails.
-#define DAS_SKIP_HERE(reason)                                                                      \
+/// Skips the test because a dependency is missing. Fails the test instead if DAS_REQUIRE_SERVERS is
+/// set, as it is in CI.
+#define DAS_SKIP_MISSING_DEPENDENCY(reason)                                                        \
     do {                                                                                           \
         if (qEnvironmentVariableIsSet("DAS_REQUIRE_SERVERS"))                                      \
             QFAIL(reason);                                                                         \
         QSKIP(reason);                                                                             \
     } while (false)
 
-/// Leaves the test because this machine does not let it work, as containers may not; CI has to.
-#define DAS_SKIP_FORBIDDEN(reason)                                                                 \
+/// Skips the test because it lacks privileges, for example in a container. Fails the test in CI.
+#define DAS_SKIP_UNPRIVILEGED(reason)                                                              \
     do {                                                                                           \
         if (qEnvironmentVariableIsSet("CI"))                                                       \
             QFAIL(reason);                                                                         \
         QSKIP(reason);                                                                             \
     } while (false)
 
-/// Leaves the test where a program is missing.
+/// Skips the test if the program `name` is not installed; see DAS_SKIP_MISSING_DEPENDENCY.
 #define DAS_NEEDS_PROGRAM(name)                                                                    \
     do {                                                                                           \
         if (das::test::findProgram(QStringLiteral(name)).isEmpty())                                \
-            DAS_SKIP_HERE(name " is not installed");                                               \
+            DAS_SKIP_MISSING_DEPENDENCY(name " is not installed");                                 \
     } while (false)

@@ -6,7 +6,7 @@
 
 namespace das::test {
 
-/// Owns the name of the keyring on a bus and never answers.
+/// Registers as the Secret Service on a D-Bus bus and never replies, for testing timeouts.
 class SilentKeyring : public QDBusVirtualObject {
 public:
     explicit SilentKeyring(const QString &address)
@@ -14,12 +14,12 @@ public:
     {
         m_bus.registerVirtualObject(QStringLiteral("/"), this,
                                     QDBusConnection::VirtualObjectRegisterOption::SubPath);
-        m_isThere = m_bus.registerService(QStringLiteral("org.freedesktop.secrets"));
+        m_isRegistered = m_bus.registerService(QStringLiteral("org.freedesktop.secrets"));
     }
     ~SilentKeyring() override { QDBusConnection::disconnectFromBus(QStringLiteral("silent")); }
     Q_DISABLE_COPY_MOVE(SilentKeyring)
 
-    bool isThere() const { return m_isThere; }
+    bool isRegistered() const { return m_isRegistered; }
     int calls() const { return m_calls; }
 
     QString introspect(const QString & /*path*/) const override { return {}; }
@@ -32,7 +32,7 @@ public:
 
 private:
     QDBusConnection m_bus;
-    bool m_isThere = false;
+    bool m_isRegistered = false;
     int m_calls = 0;
 };
 

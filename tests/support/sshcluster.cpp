@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QByteArray kHosts = "127.0.0.1 localhost\n";
+const QByteArray kInitialHostsFile = "127.0.0.1 localhost\n";
 
 } // namespace
 
@@ -32,7 +32,7 @@ void SshCluster::put(const QString &name, const QByteArray &bytes) const
         qFatal("cannot write %s", qPrintable(path(name)));
 }
 
-void SshCluster::giveToServers(const QString &folder)
+void SshCluster::chownToServerUser(const QString &folder)
 {
     const QString owner = QString::fromLatin1(kServerAccount);
     if (QProcess::execute(u"chown"_s, {u"-R"_s, owner + u':', folder}) != 0)
@@ -43,7 +43,7 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // The link is one path, which on one machine cannot lead to two homes.
+    // All nodes share this computer, so Spark's symbolic link can point to only one analyzer.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
@@ -55,31 +55,32 @@ void SshCluster::start(const QStringList &nodes)
         qFatal("there is no sample pack");
     QFile::setPermissions(m_folder.path(),
                           kPublicFile | QFile::ExeOwner | QFile::ExeGroup | QFile::ExeOther);
-    giveToServers(path(u"homes"_s));
+    chownToServerUser(path(u"homes"_s));
     QDir(m_folder.path()).mkdir(u"remote"_s);
     ::chmod(qPrintable(path(u"remote"_s)), 01777);
     SshServer::makeKey(path(u"key"_s));
     for (const NodePlan &node : std::as_const(plan.nodes))
         addHost(node);
-    rememberHomes();
+    snapshotHomes();
 }
 
 void SshCluster::addHost(const NodePlan &node)
 {
-    put(u"hosts/"_s + node.id, kHosts);
+    put(u"hosts/"_s + node.id, kInitialHostsFile);
     m_addresses.append(node.ip);
     SshServer &server = servers.emplace_back();
     if (!server.start(path(u"key.pub"_s)))
         qFatal("%s", server.output().constData());
 }
 
-void SshCluster::answerChecks()
+void SshCluster::enableHostChecks()
 {
-    constexpr int kMaxQueueLength = 1000; // nobody takes the connections
-    for (const Connection &to : servicesOf(*profileById(plan.product), plan)) {
+    constexpr int kMaxQueueLength = 1000; // The connections are never accepted, so they queue up.
+    for (const Connection &endpoint : servicesOf(*profileById(plan.product), plan)) {
         const auto service = m_services.emplace_back(std::make_shared<QTcpServer>());
         service->setListenBacklogSize(kMaxQueueLength);
-        service->listen(QHostAddress::AnyIPv4, to.port.toUShort()); // several may have one port
+        // A failure is ignored, because several services may share a port.
+        service->listen(QHostAddress::AnyIPv4, endpoint.port.toUShort());
     }
     for (const QString &address : std::as_const(m_addresses)) {
         if (!OwnNetwork::addAddress(address.toLatin1()))
@@ -100,7 +101,7 @@ QByteArray SshCluster::settings() const
            "/{{ inventory_hostname }}\nansible_python_interpreter: /usr/bin/python3"
            "\nansible_ssh_private_key_file: " +
            path(u"key"_s).toUtf8() + "\nansible_remote_tmp: " + path(u"remote"_s).toUtf8() +
-           // Ansible keeps connections open, and other clusters have the same addresses.
+           // Ansible reuses SSH connections, so each test cluster needs its own control sockets.
            "\nansible_control_path_dir: " + path(u"c%1"_s.arg(servers.front().port())).toUtf8() +
            '\n';
 }
@@ -118,27 +119,27 @@ void SshCluster::writeSettingsWithAddresses() const
         settings() + "ansible_ssh_common_args: -F " + path(u"ssh_config"_s).toUtf8() + '\n');
 }
 
-Tree SshCluster::homeOf(const NodePlan &node)
+Tree SshCluster::snapshotHome(const NodePlan &node)
 {
-    Tree tree = treeOf(node.home);
+    Tree tree = snapshotTree(node.home);
     tree.removeIf([](const Tree::iterator &entry) {
         return entry.key().startsWith(u"repository/logs"_s) || entry.key() == u"wso2carbon.pid"_s;
     });
     return tree;
 }
 
-void SshCluster::rememberHomes()
+void SshCluster::snapshotHomes()
 {
     for (const NodePlan &node : std::as_const(plan.nodes))
-        before.insert(node.id, homeOf(node));
+        before.insert(node.id, snapshotHome(node));
 }
 
-QString SshCluster::differenceToBefore() const
+QString SshCluster::changesSinceSnapshot() const
 {
     QString difference;
     for (const NodePlan &node : plan.nodes) {
-        difference += differenceOf(homeOf(node), before[node.id]);
-        if (readFile(path(u"hosts/"_s + node.id)) != kHosts)
+        difference += firstDifference(snapshotHome(node), before[node.id]);
+        if (readFile(path(u"hosts/"_s + node.id)) != kInitialHostsFile)
             difference += u"hosts file of %1\n"_s.arg(node.id);
     }
     if (QFileInfo(plan.spark.symbolicLink).isSymLink())

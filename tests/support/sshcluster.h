@@ -15,48 +15,51 @@ class QTcpServer;
 
 namespace das::test {
 
-/// Runs the servers of the stand-in hosts; an account that every Debian has.
+/// The user that runs the simulated servers. This user exists on every Debian system.
 inline constexpr char kServerAccount[] = "daemon";
 
-/// The sample cluster, each node a host behind its own ssh server, with a stand-in for Java and so
-/// for the servers. Needs root.
+/// The sample cluster on this computer, with one SSH server for each node and with StandInJava in
+/// place of the DAS servers. Requires root.
 class SshCluster {
 public:
-    /// Makes homes, hosts and the sample pack, and saves the plan: with these nodes, or all seven.
+    /// Creates the installation folders, SSH servers and sample pack, and saves the plan. `nodes`
+    /// lists the node IDs to keep; an empty list keeps all seven nodes.
     void start(const QStringList &nodes = {});
 
     QString path(const QString &name) const { return m_folder.filePath(name); }
     void put(const QString &name, const QByteArray &bytes) const;
-    /// As on a host of its own, where another account owns the home than Ansible logs in as.
-    static void giveToServers(const QString &folder);
+    /// Makes kServerAccount the owner of `folder`, so that the owner differs from the SSH user.
+    static void chownToServerUser(const QString &folder);
 
-    /// A host behind an ssh server of its own, for a node that is new.
+    /// Starts an SSH server and creates a hosts file for an additional node.
     void addHost(const NodePlan &node);
 
-    /// Whatever the plan names answers from now on, and a deployment checks its hosts first. Needs
-    /// a network of the test's own.
-    void answerChecks();
+    /// Listens on the ports of all services in the plan and enables the host checks of the
+    /// deployment. The test must have entered an OwnNetwork.
+    void enableHostChecks();
 
-    /// settings.yml for these hosts, without how each is reached.
+    /// Returns the contents of settings.yml for these hosts, without their SSH addresses.
     QByteArray settings() const;
-    /// The same with a configuration for ssh that knows where the addresses of the plan are.
+    /// Writes settings.yml and an SSH configuration that maps the plan's addresses to the servers.
     void writeSettingsWithAddresses() const;
 
-    /// The home without what its server writes.
-    static Tree homeOf(const NodePlan &node);
-    void rememberHomes();
-    /// Of all homes, hosts files and the link, to what they were; empty if there is none.
-    QString differenceToBefore() const;
+    /// Returns a snapshot of the node's installation folder without the logs and the PID file.
+    static Tree snapshotHome(const NodePlan &node);
+    void snapshotHomes();
+    /// Describes how the installation folders differ from their snapshots, and whether the hosts
+    /// files or the Spark link changed. Returns an empty string if nothing changed.
+    QString changesSinceSnapshot() const;
 
     StandInJava java;
-    QByteArray owner = kServerAccount; ///< empty: who signs in, which takes a third of the time
+    /// The user that runs the servers. If empty, the SSH user does, which is three times faster.
+    QByteArray owner = kServerAccount;
     ClusterPlan plan;
     std::list<SshServer> servers;
-    QMap<QString, Tree> before; ///< the home of each node
+    QMap<QString, Tree> before; ///< The snapshots of the installation folders, keyed by node ID.
 
 private:
     QTemporaryDir m_folder;
-    QStringList m_addresses; ///< of the hosts, one for each server
+    QStringList m_addresses; ///< The IP addresses from the plan, in the order of `servers`.
     std::list<std::shared_ptr<QTcpServer>> m_services;
 };
 

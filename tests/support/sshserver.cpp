@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// In the folder of the server.
+/// The arguments of sshd. The configuration path is relative to the server's working folder.
 const QStringList kArguments{u"-D"_s, u"-e"_s, u"-f"_s, u"sshd.conf"_s};
 
 } // namespace
@@ -34,19 +34,19 @@ bool SshServer::start(const QString &publicKeyFile, const SshComputer &computer)
     configure(publicKeyFile, "ListenAddress " + computer.address.toUtf8() + ":22\n",
               "JAVA_HOME=" + computer.javaHome.toUtf8() +
                   " TMPDIR=" + m_process.path(u"tmp"_s).toUtf8());
-    QDir().mkpath(
-        m_process.path(u"tmp"_s)); // what lies there is named after the installation folder
+    // Each host needs its own TMPDIR, as temporary files are named after the installation folder.
+    QDir().mkpath(m_process.path(u"tmp"_s));
     QFile::copy(u"/etc/hosts"_s, m_process.path(u"hosts"_s));
-    const QString begin =
+    const QString mountScript =
         u"mount --bind \"$0\" /opt && mount --bind hosts /etc/hosts && exec \"$@\""_s;
-    return m_process.start(
-        u"unshare"_s,
-        QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, begin, computer.home, findProgram(u"sshd"_s)} +
-            kArguments,
-        m_port);
+    return m_process.start(u"unshare"_s,
+                           QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, mountScript, computer.home,
+                                       findProgram(u"sshd"_s)} +
+                               kArguments,
+                           m_port);
 }
 
-void SshServer::configure(const QString &publicKeyFile, const QByteArray &more,
+void SshServer::configure(const QString &publicKeyFile, const QByteArray &extraConfig,
                           const QByteArray &variables)
 {
     m_port = freePort();
@@ -63,10 +63,10 @@ void SshServer::configure(const QString &publicKeyFile, const QByteArray &more,
             "PasswordAuthentication no\n"
             "PermitRootLogin prohibit-password\n"
             "Subsystem sftp internal-sftp\n"
-            // Whatever this account's .bashrc starts would start with each task on each host.
+            // A private HOME keeps the user's .bashrc from running for every Ansible task.
             "SetEnv HOME=" +
-            m_process.path({}).toUtf8() + ' ' + variables + '\n' + more);
-    // What the service would make; sshd of root does not start without.
+            m_process.path({}).toUtf8() + ' ' + variables + '\n' + extraConfig);
+    // When run as root, sshd needs this folder, which the system service normally creates.
     if (::geteuid() == 0)
         QDir().mkpath(u"/run/sshd"_s);
 }

@@ -4,15 +4,15 @@
 
 namespace das::test {
 
-/// What makes a server a computer of its own.
+/// The settings that make an SshServer look like a separate host.
 struct SshComputer {
-    QString address;  ///< where it listens too, at the port of SSH
-    QString home;     ///< the folder that is /opt there
-    QString javaHome; ///< JAVA_HOME of those who sign in
+    QString address;  ///< An additional IP address on which the server listens, on port 22.
+    QString home;     ///< The folder that SSH sessions see as /opt.
+    QString javaHome; ///< The value of JAVA_HOME in SSH sessions.
 };
 
-/// sshd on a port of 127.0.0.1, with a host key of its own; lets the account of the test in with
-/// the given key.
+/// Runs sshd with a new host key on a free port of 127.0.0.1. The current user can sign in with the
+/// key that is passed to start(), which returns false if sshd does not start.
 class SshServer {
 public:
     bool start(const QString &publicKeyFile);
@@ -21,11 +21,11 @@ public:
     qint64 processId() const { return m_process.processId(); }
     QByteArray output() const { return m_process.output(); }
 
-    /// Makes a key without a passphrase: `file` and `file`.pub.
+    /// Creates a key pair without a passphrase in `file` and `file`.pub.
     static void makeKey(const QString &file);
 
 private:
-    void configure(const QString &publicKeyFile, const QByteArray &more = {},
+    void configure(const QString &publicKeyFile, const QByteArray &extraConfig = {},
                    const QByteArray &variables = {});
 
     ServerProcess m_process;

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kForAll = 0777;
+constexpr int kWorldWritableMode = 0777;
 
 QStringList linesOf(const QString &file)
 {
@@ -31,13 +31,13 @@ StandInJava::StandInJava()
     const QString java = m_folder.filePath(u"bin/java"_s);
     QFile::copy(testFolder() + u"/support/standinjava.py"_s, java);
     for (const QString &path : {home(), m_folder.filePath(u"members"_s), java})
-        ::chmod(qPrintable(path), kForAll);
+        ::chmod(qPrintable(path), kWorldWritableMode);
 }
 
 StandInJava::~StandInJava()
 {
     for (const QString &pid : QDir(m_folder.filePath(u"members"_s)).entryList(QDir::Files))
-        ::kill(pid.toInt(), SIGKILL); // servers that a failed test left
+        ::kill(pid.toInt(), SIGKILL); // A failed test may have left servers running.
 }
 
 QStringList StandInJava::starts() const
@@ -50,7 +50,7 @@ QStringList StandInJava::history() const
     return linesOf(m_folder.filePath(u"history"_s));
 }
 
-int StandInJava::processOf(const QString &home)
+int StandInJava::serverProcessId(const QString &home)
 {
     return linesOf(home + u"/wso2carbon.pid"_s).value(0).toInt();
 }

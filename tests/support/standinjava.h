@@ -5,28 +5,29 @@
 
 namespace das::test {
 
-/// A JDK whose java plays the servers of a cluster (standinjava.py), for whatever account. They end
-/// with this object.
+/// A fake JDK whose `java` (standinjava.py) simulates the servers of a cluster. Any user can run
+/// it. The destructor kills the servers that are still running.
 class StandInJava {
 public:
     StandInJava();
     ~StandInJava();
 
-    /// JAVA_HOME of the servers.
+    /// Returns the folder to use as JAVA_HOME.
     QString home() const { return m_folder.path(); }
 
-    /// The homes whose servers were started, in that order.
+    /// Returns the installation folders of the started servers, in the order of their starts.
     QStringList starts() const;
-    /// "+HOME" for each server that finished its start, "-HOME" for each that was stopped, in the
-    /// order in which that happened.
+    /// Returns the events in chronological order: "+FOLDER" when the server of an installation
+    /// folder finished starting, and "-FOLDER" when it was stopped.
     QStringList history() const;
-    /// The process of the server that was started last in that home.
-    static int processOf(const QString &home);
-    /// How many servers run.
+    /// Returns the process ID of the latest server in the installation folder `home`, or 0.
+    static int serverProcessId(const QString &home);
+    /// Returns the number of running servers.
     int running() const;
-    /// From now on the server of that home has this fault; empty: none has. "port-taken": it ends;
-    /// "alone": it forms a cluster of its own; "refused": it has no users where its password
-    /// begins with "refused", and runs on.
+    /// Injects `fault` into later starts of the server in `home`. An empty `home` clears the fault.
+    ///
+    /// With "port-taken", the server exits. With "alone", the server forms a separate cluster. With
+    /// "refused", it logs a database error and hangs if its password starts with "refused".
     void setFault(const QString &fault, const QString &home) const;
 
 private:

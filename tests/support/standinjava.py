@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""Stands in for the java of a JDK: prints its version, or plays the server of one home until it is ended.
+"""A fake `java` command: prints a version, or simulates the server of an installation folder until it is stopped.
 
-The servers of one JDK are a cluster: each reads its own address from axis2.xml, and those that run write
-"Member joined" into their logs when another comes (facts: logs, members).
+All servers of one fake JDK form a cluster. Each server reads its address from axis2.xml, and the running
+servers log "Member joined" when another server starts (facts: logs, members).
 """
 
 import os
@@ -16,7 +16,7 @@ WKA = 'org.wso2.carbon.core.clustering.hazelcast.wka.WKABasedMembershipScheme'
 
 
 def has_fault(home, name):
-    """Whether the test wants this of the server of that home."""
+    """Returns whether the test injected the fault `name` for the server in the folder `home`."""
     try:
         with open(os.path.join(MEMBERS, '..', name), encoding='utf-8') as source:
             return source.read() == home
@@ -29,8 +29,8 @@ def is_refused(home, configuration):
         return has_fault(home, 'refused') and '<password>refused' in source.read()
 
 
-def note(line):
-    """What happened, in its order, for the test."""
+def record_event(line):
+    """Appends an event to the history file, which StandInJava::history() reads."""
     with open(os.path.join(MEMBERS, '..', 'history'), 'a', encoding='utf-8') as target:
         target.write(line + '\n')
 
@@ -44,7 +44,7 @@ def log(home, logger, text, level='INFO'):
 
 
 def address(configuration):
-    """HOST:PORT of axis2.xml; None where clustering is off."""
+    """Returns the cluster address from axis2.xml as HOST:PORT, or None if clustering is disabled."""
     with open(os.path.join(configuration, 'axis2', 'axis2.xml'), encoding='utf-8') as source:
         text = re.sub(r'<!--.*?-->', '', source.read(), flags=re.DOTALL)
     if not re.search(r'<clustering\s[^>]*enable="true"', text):
@@ -53,16 +53,16 @@ def address(configuration):
                     for name in ('localMemberHost', 'localMemberPort'))
 
 
-def tell_others(text):
+def log_on_other_members(text):
     for pid in os.listdir(MEMBERS):
         with open(os.path.join(MEMBERS, pid), encoding='utf-8') as source:
             other = source.read()
-        if other and os.path.exists('/proc/' + pid):  # empty while that one is writing it
-            log('/proc/%s/root%s' % (pid, other), WKA, text)  # which may see another /home than we do
+        if other and os.path.exists('/proc/' + pid): # The file is empty while the other server is writing it.
+            log('/proc/%s/root%s' % (pid, other), WKA, text) # The other server may use another mount namespace.
 
 
-def tell_roles(home, properties, is_first):
-    """What a server says of the roles that its start line leaves on (facts: logs, roles)."""
+def log_roles(home, properties, is_first):
+    """Logs the messages for the roles that the start command does not disable (facts: logs, roles)."""
     log(home, 'org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl', 'Current Node Data Purging: Yes')
     if 'disableEventSink' not in properties:
         log(home, 'org.wso2.carbon.event.processor.manager.core.internal.HAManager',
@@ -88,35 +88,35 @@ def serve(properties):
             "Database Error - Access denied for user 'root'@'%' (using password: YES)", level='ERROR')
         log(home, 'org.wso2.carbon.user.core.internal.Activator', 'Cannot start User Manager Core bundle', level='ERROR')
         signal.alarm(1800)
-        signal.pause()  # as the real one
-    own = address(properties['carbon.config.dir.path'])
-    mark = os.path.join(MEMBERS, '%d' % os.getpid())
+        signal.pause() # The real server also keeps running after this error.
+    own_address = address(properties['carbon.config.dir.path'])
+    member_file = os.path.join(MEMBERS, '%d' % os.getpid())
 
     def stop(_signal, _frame):
-        note('-' + home)
-        os.remove(mark)
-        tell_others('Member left [%d]: /%s' % (os.getpid(), own))
+        record_event('-' + home)
+        os.remove(member_file)
+        log_on_other_members('Member left [%d]: /%s' % (os.getpid(), own_address))
         sys.exit(0)
 
-    def start_again(_signal, _frame):
-        os.remove(mark)
-        sys.exit(121)  # the launcher knows what that means
+    def restart(_signal, _frame):
+        os.remove(member_file)
+        sys.exit(121) # This exit code makes the launcher restart the server.
     signal.signal(signal.SIGTERM, stop)
-    signal.signal(signal.SIGUSR1, start_again)
+    signal.signal(signal.SIGUSR1, restart)
 
-    if own and has_fault(home, 'alone'):
+    if own_address and has_fault(home, 'alone'):
         log(home, 'org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent',
             'Cluster initialization completed')
-    elif own:
-        tell_others('Member joined [%d]: /%s' % (os.getpid(), own))
+    elif own_address:
+        log_on_other_members('Member joined [%d]: /%s' % (os.getpid(), own_address))
         log(home, 'org.wso2.carbon.core.clustering.hazelcast.HazelcastClusteringAgent',
             'Cluster initialization completed')
-    tell_roles(home, properties, is_first=not os.listdir(MEMBERS))
-    note('+' + home)
-    with open(mark, 'w', encoding='utf-8') as target:
+    log_roles(home, properties, is_first=not os.listdir(MEMBERS))
+    record_event('+' + home)
+    with open(member_file, 'w', encoding='utf-8') as target:
         target.write(home)
     log(home, 'org.wso2.carbon.core.internal.StartupFinalizerServiceComponent', 'WSO2 Carbon started in 1 sec')
-    signal.alarm(1800)  # a test that crashed stops nobody
+    signal.alarm(1800) # Exit after 30 minutes, in case the test crashed without stopping this server.
     while True:
         signal.pause()
 

@@ -23,9 +23,9 @@ bool isVersion30(const QString &productId)
     return productId.startsWith("wso2das-3.0."_L1);
 }
 
-/// What the products call themselves in bin/version.txt and in carbon.xml (facts: versions,
+/// Returns the product name that appears in bin/version.txt and carbon.xml (facts: versions,
 /// recognition).
-QByteArray nameOf(const QString &productId)
+QByteArray productDisplayName(const QString &productId)
 {
     static const QMap<QString, QByteArray> names{
         {u"wso2das"_s, "WSO2 Data Analytics Server"},
@@ -36,7 +36,8 @@ QByteArray nameOf(const QString &productId)
     return names[productId.section(u'-', 0, 0)];
 }
 
-/// Of event-processor.xml (facts: event processing, modes).
+/// Returns whether the product has variant C of event-processor.xml (facts: event processing,
+/// modes).
 bool hasVariantC(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
@@ -45,9 +46,9 @@ bool hasVariantC(const QString &productId)
         .contains(productId);
 }
 
-/// Cuts from the last `begin` before `inside` up to the `end` behind it.
-void cut(QByteArray &bytes, const QByteArray &begin, const QByteArray &inside,
-         const QByteArray &end)
+/// Removes the text around `inside`, from the preceding `begin` through the following `end`.
+void removeEnclosing(QByteArray &bytes, const QByteArray &begin, const QByteArray &inside,
+                     const QByteArray &end)
 {
     const qsizetype middle = bytes.indexOf(inside);
     const qsizetype first = bytes.lastIndexOf(begin, middle);
@@ -56,7 +57,7 @@ void cut(QByteArray &bytes, const QByteArray &begin, const QByteArray &inside,
     bytes.remove(first, last + end.size() - first);
 }
 
-/// A file with one datasource, in H2 as it comes.
+/// Returns a datasource file with one H2 datasource, like the original files of the products.
 QByteArray dataSourceFile(const QByteArray &name)
 {
     return "<!-- Stand-in, not a product file. -->\n"
@@ -99,7 +100,7 @@ StandInPack::StandInPack(const QString &productId)
     : m_productId(productId),
       m_isIntegrator(productId.startsWith("wso2ei-"_L1))
 {
-    takeSample();
+    copySamplePack();
     makeRecordStores();
     makeEventProcessor();
     makeLauncher();
@@ -156,7 +157,7 @@ void StandInPack::add(const QString &path, const QByteArray &bytes, int mode)
     m_files.insert(path, {bytes, mode});
 }
 
-void StandInPack::takeSample()
+void StandInPack::copySamplePack()
 {
     const auto sample = samplePack();
     const QString folder = u"repository/conf/"_s;
@@ -167,8 +168,9 @@ void StandInPack::takeSample()
     }
     replace(file(u"security/cipher-tool.properties"_s), "repository/conf/",
             m_isIntegrator ? "conf/" : "repository/conf/");
-    const QByteArray name = nameOf(m_productId);
-    if (m_productId == u"wso2am-analytics-2.2.0"_s) { // no released pack says it so
+    const QByteArray name = productDisplayName(m_productId);
+    // The real pack of this version also reports itself as 2.1.1.SNAPSHOT.
+    if (m_productId == u"wso2am-analytics-2.2.0"_s) {
         add(u"bin/version.txt"_s, name + " v2.1.1.SNAPSHOT\n");
         add(u"bin/wso2carbon-version.txt"_s, "WSO2 Carbon Framework v4.4.26\n");
     } else {
@@ -179,11 +181,11 @@ void StandInPack::takeSample()
         replace(file(u"carbon.xml"_s), "<Offset>0</Offset>", "<Offset>1</Offset>");
     const bool isLaterDas = m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
     if (m_productId == u"wso2das-3.0.1"_s || isLaterDas)
-        file(u"carbon.xml"_s).chop(1); // the last line has no end there
-    const bool isOfApiManager = m_productId.startsWith("wso2am-"_L1);
-    if (isOfApiManager)
+        file(u"carbon.xml"_s).chop(1); // In these versions, the file has no final line break.
+    const bool isApiManager = m_productId.startsWith("wso2am-"_L1);
+    if (isApiManager)
         file(u"datasources/stats-datasources.xml"_s) = dataSourceFile("WSO2AM_STATS_DB");
-    if (isOfApiManager || m_productId.startsWith("wso2is-"_L1))
+    if (isApiManager || m_productId.startsWith("wso2is-"_L1))
         file(u"datasources/geolocation-datasources.xml"_s) = dataSourceFile("GEO_LOCATION_DATA");
     if (m_isIntegrator || isLaterDas || m_productId == u"wso2esb-analytics-5.0.0"_s) {
         const QByteArray tasks = "<!-- Stand-in, not a product file. -->\n"
@@ -195,37 +197,41 @@ void StandInPack::takeSample()
     }
 }
 
-/// Index data and its staging area are 3.0.0's alone; EVENT_STORE_WO came with 3.1.0.
+/// Adapts the record stores. Only 3.0.0 has index data and a staging store; 3.1.0 adds
+/// EVENT_STORE_WO.
 void StandInPack::makeRecordStores()
 {
     if (m_productId == u"wso2das-3.0.0"_s)
         return;
     QByteArray &sources = file(u"datasources/analytics-datasources.xml"_s);
-    cut(sources, "        <!-- Index data -->", "<name>WSO2_ANALYTICS_FS_DB</name>",
-        "</datasource>\n\n");
-    cut(sources, "        <!-- Index data in HDFS: -->", "<name>WSO2_ANALYTICS_FS_DB_HDFS</name>",
-        "</datasource>-->\n\n");
-    cut(sources, "        <!--", "HDFSDataSourceReader", "-->\n");
+    removeEnclosing(sources, "        <!-- Index data -->", "<name>WSO2_ANALYTICS_FS_DB</name>",
+                    "</datasource>\n\n");
+    removeEnclosing(sources, "        <!-- Index data in HDFS: -->",
+                    "<name>WSO2_ANALYTICS_FS_DB_HDFS</name>", "</datasource>-->\n\n");
+    removeEnclosing(sources, "        <!--", "HDFSDataSourceReader", "-->\n");
 
     QByteArray &stores = file(u"analytics/analytics-config.xml"_s);
-    cut(stores, "   <!-- Where they wait", "INDEX_STAGING_STORE</", "</indexStagingRecordStore>\n");
-    cut(stores, "   <!-- Index data -->", "<analytics-file-system>", "</analytics-file-system>\n");
-    cut(stores, "   <!-- Events that are not indexed yet", "name=\"INDEX_STAGING_STORE\"",
-        "</analytics-record-store>\n");
+    removeEnclosing(stores, "   <!-- Where they wait", "INDEX_STAGING_STORE</",
+                    "</indexStagingRecordStore>\n");
+    removeEnclosing(stores, "   <!-- Index data -->", "<analytics-file-system>",
+                    "</analytics-file-system>\n");
+    removeEnclosing(stores, "   <!-- Events that are not indexed yet",
+                    "name=\"INDEX_STAGING_STORE\"", "</analytics-record-store>\n");
     if (isVersion30(m_productId))
         return;
     replace(stores, "name = \"PROCESSED_DATA_STORE\"", "name=\"PROCESSED_DATA_STORE\"");
     replace(stores, "large_dataset_optimized", "read_write_optimized");
     const qsizetype begin = stores.indexOf("   <analytics-record-store name=\"EVENT_STORE\"");
     const QByteArray end = "</analytics-record-store>\n";
-    const qsizetype behind = stores.indexOf(end, begin) + end.size();
-    QByteArray second = stores.mid(begin, behind - begin);
-    replace(second, "\"EVENT_STORE\"", "\"EVENT_STORE_WO\"");
-    replace(second, "read_write_optimized", "write_optimized");
-    stores.insert(behind, second);
+    const qsizetype endOffset = stores.indexOf(end, begin) + end.size();
+    QByteArray writeOptimizedStore = stores.mid(begin, endOffset - begin);
+    replace(writeOptimizedStore, "\"EVENT_STORE\"", "\"EVENT_STORE_WO\"");
+    replace(writeOptimizedStore, "read_write_optimized", "write_optimized");
+    stores.insert(endOffset, writeOptimizedStore);
 }
 
-/// The variants A (the sample's), B and C (facts: event processing, modes).
+/// Converts event-processor.xml from the sample's variant A to variant B or C if the product needs
+/// that (facts: event processing, modes).
 void StandInPack::makeEventProcessor()
 {
     QByteArray &modes = file(u"event-processor.xml"_s);
@@ -239,11 +245,11 @@ void StandInPack::makeEventProcessor()
     if (hasVariantC(m_productId))
         replace(modes, "name=\"SingleNode\"", "name=\"Single\"");
     else
-        cut(modes, "    <!-- The first mode", "name=\"SingleNode\"", "</mode>\n\n");
+        removeEnclosing(modes, "    <!-- The first mode", "name=\"SingleNode\"", "</mode>\n\n");
 }
 
-/// Every later launcher knows -dashboardNode. From EI 6.2.0 on it sets, behind
-/// load-spark-env-vars.sh, what that file has set (facts: spark, link options).
+/// Adds the launcher. All launchers after DAS 3.0.0 accept -dashboardNode. From EI 6.2.0 on, the
+/// launcher overwrites the variables that load-spark-env-vars.sh sets (facts: spark, link options).
 void StandInPack::makeLauncher()
 {
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
@@ -274,7 +280,8 @@ void StandInPack::makeLauncher()
     add(folder + u"wso2server.sh"_s, launcher, 0755);
 }
 
-/// Files of the same names that belong to the integrator, and the version line once more.
+/// Adds the integrator's own configuration files, which have the same names as the analytics files,
+/// and a second version.txt.
 void StandInPack::addIntegrator()
 {
     for (const QString &name : {u"carbon.xml"_s, u"registry.xml"_s, u"user-mgt.xml"_s,

@@ -6,9 +6,10 @@
 
 namespace das::test {
 
-/// A small pack of any supported version, for those that no stock tree is there of: the built-in
-/// sample pack, changed into what the version has by the facts about it (facts: versions,
-/// components), not by its profile.
+/// A small substitute for the product pack of any supported version.
+///
+/// It is the built-in sample pack, changed according to the documented differences of the version
+/// (facts: versions, components). It does not use the product profile, so it can test the profile.
 class StandInPack final : public PackSource {
 public:
     explicit StandInPack(const QString &productId);
@@ -17,15 +18,16 @@ public:
     QStringList fileNames(const QString &folder) const override;
     QString describe(const QString &path) const override;
 
-    /// Writes all files below `folder`.
+    /// Writes all files of the pack below `folder`. Fails if a file cannot be written.
     Result<> writeTo(const QString &folder) const;
 
-    QString configuration() const; ///< "repository/conf" or "wso2/analytics/conf"
+    /// Returns the configuration folder: "repository/conf" or "wso2/analytics/conf".
+    QString configuration() const;
 
 private:
     QByteArray &file(const QString &path);
     void add(const QString &path, const QByteArray &bytes, int mode = 0644);
-    void takeSample();
+    void copySamplePack();
     void makeRecordStores();
     void makeEventProcessor();
     void makeLauncher();

@@ -8,26 +8,27 @@
 
 namespace das::test {
 
-/// A process that looks like the server of that home: by its command line, and by the
-/// wso2carbon.pid of 100 bytes (facts: launcher, process id). Ends with this object.
+/// A process that looks like the running server of an installation folder. It has the server's
+/// command line and a wso2carbon.pid of 100 bytes (facts: launcher, process id). The destructor
+/// kills the process.
 class StandInServer {
 public:
-    /// `socket`: one of ours that it has too.
+    /// `socket` is an optional socket descriptor that the process inherits.
     explicit StandInServer(const QString &home, qintptr socket = -1,
                            const QStringList &options = {})
     {
         m_process.setChildProcessModifier([socket] { ::fcntl(int(socket), F_SETFD, 0); });
-        constexpr int kLengthOfFile = 100;
+        constexpr int kPidFileSize = 100;
         m_process.start(QStringLiteral("sh"),
                         QStringList{QStringLiteral("-c"), QStringLiteral("echo; read line"),
                                     QStringLiteral("java"),
                                     QStringLiteral("-Dcarbon.home=") + home} +
                             options);
-        const QByteArray number = QByteArray::number(m_process.processId()) + '\n';
-        // Qt calls it started before Linux shows its command line.
+        const QByteArray pidLine = QByteArray::number(m_process.processId()) + '\n';
+        // Wait for output, because QProcess reports the start before Linux shows the command line.
         if (!m_process.waitForReadyRead() ||
             !writeFile(home + QStringLiteral("/wso2carbon.pid"),
-                       number.leftJustified(kLengthOfFile, '\0'), kPublicFile))
+                       pidLine.leftJustified(kPidFileSize, '\0'), kPublicFile))
             qFatal("cannot play the server of %s", qPrintable(home));
     }
     ~StandInServer()

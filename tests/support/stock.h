@@ -18,15 +18,15 @@ QString stockFolder();
 /// some cases, so that packaging/skipped.sh lists the test.
 QStringList stockTrees();
 
-/// The project's `tests` folder.
+/// Returns the absolute path of the project's `tests` folder.
 QString testFolder();
 
-/// The project's top folder.
+/// Returns the absolute path of the project's root folder.
 QString sourceFolder();
 
 } // namespace das::test
 
-/// Skips a test that needs the stock trees, with a message; fails where CI must have them.
+/// Skips the test if WSO2's original files are missing. Fails the test instead in CI.
 #define DAS_NEEDS_STOCK()                                                                          \
     do {                                                                                           \
         if (das::test::stockFolder().isEmpty()) {                                                  \

@@ -16,10 +16,10 @@ struct CertificateKind {
     QString name;
     QString subject;
     QString days;
-    bool isIssued;
+    bool isSignedByCa;
 };
 
-/// In the order of SvnServers::Certificate.
+/// The certificates, in the order of the enum SvnServers::Certificate.
 const QList<CertificateKind> kCertificates{{u"good"_s, u"svn.test"_s, u"2"_s, true},
                                            {u"unknown"_s, u"svn.test"_s, u"2"_s, false},
                                            {u"expired"_s, u"svn.test"_s, u"0"_s, true},
@@ -47,7 +47,7 @@ bool SvnServers::start()
 {
     QDir(m_apache.folder()).mkdir(u"home"_s);
     makeRepositories();
-    writeAccess();
+    writeAccessFiles();
     makeCertificates();
     m_apache.writeFile(u"httpd.conf"_s, apacheConfiguration());
     return m_svnserve.start(u"svnserve"_s,
@@ -83,7 +83,7 @@ void SvnServers::makeRepositories()
                           url + u"used/-1234"_s, url + u"secret"_s, url + u"elsewhere"_s});
 }
 
-void SvnServers::writeAccess()
+void SvnServers::writeAccessFiles()
 {
     QByteArray passwords = "[users]\n";
     for (const QString &user : {u"writer"_s, u"reader"_s, u"elsewhere"_s}) {
@@ -98,7 +98,7 @@ void SvnServers::writeAccess()
     m_svnserve.writeFile(u"authz"_s, "[/]\nwriter = rw\nreader = r\nelsewhere = r\n"
                                      "[/elsewhere]\nelsewhere = rw\n"
                                      "[/secret]\nreader =\n");
-    // Apache leaves root for another user, who has to get in.
+    // When started as root, Apache switches to the user www-data, which needs access to the files.
     if (::geteuid() == 0) {
         for (const QString &folder : {m_svnserve.folder(), m_apache.folder()})
             QFile::setPermissions(folder, QFile::permissions(folder) | QFile::ReadOther |
@@ -121,7 +121,7 @@ void SvnServers::makeCertificates()
                                              u"-subj"_s, u"/CN="_s + kind.subject} +
                                      kNewKey);
         m_apache.writeFile(u"names"_s, "subjectAltName=DNS:" + kind.subject.toUtf8());
-        const QStringList issuer = kind.isIssued
+        const QStringList issuer = kind.isSignedByCa
                                        ? QStringList{u"-CA"_s, file(u"ca.pem"_s), u"-CAkey"_s,
                                                      file(u"ca.key"_s), u"-CAcreateserial"_s}
                                        : QStringList{u"-signkey"_s, key};
@@ -193,14 +193,14 @@ int SvnServers::portOf(const QString &scheme) const
 
 QString SvnServers::sha256(Certificate certificate) const
 {
-    const QByteArray said =
+    const QByteArray output =
         runProgram(u"openssl"_s,
                    {u"x509"_s, u"-in"_s, m_apache.path(kCertificates[certificate].name + u".pem"_s),
                     u"-noout"_s, u"-fingerprint"_s, u"-sha256"_s});
-    return QString::fromLatin1(said).section(u'=', 1).trimmed();
+    return QString::fromLatin1(output).section(u'=', 1).trimmed();
 }
 
-qsizetype SvnServers::signInsOver(Certificate certificate) const
+qsizetype SvnServers::requestCount(Certificate certificate) const
 {
     QFile log(m_apache.path(kCertificates[certificate].name + u".log"_s));
     return log.open(QIODevice::ReadOnly) ? log.readAll().count('\n') : -1;
@@ -217,12 +217,12 @@ QString SvnServers::uuid() const
         .trimmed();
 }
 
-QByteArray SvnServers::youngest(const QString &name) const
+QByteArray SvnServers::latestRevision(const QString &name) const
 {
     return runProgram(u"svnlook"_s, {u"youngest"_s, repository(name)}).trimmed();
 }
 
-QByteArray SvnServers::admin(const QString &command, const QString &name) const
+QByteArray SvnServers::runSvnadmin(const QString &command, const QString &name) const
 {
     return runProgram(u"svnadmin"_s, {command, repository(name)}).trimmed();
 }

@@ -6,48 +6,52 @@
 
 namespace das::test {
 
-/// svnserve and Apache with mod_dav_svn over the same repositories, on ports of 127.0.0.1:
+/// Runs svnserve and Apache with mod_dav_svn on 127.0.0.1. Both serve the same repositories:
 ///
-/// - repo: folders das, used (with the folder of a tenant), secret and elsewhere. Users writer,
-///   reader (reads all but secret) and elsewhere (writes there only), each with the password.
-/// - open: everybody may do everything. readable: everybody reads, users write.
+/// - "repo" has the folders das, used (with a tenant folder), secret and elsewhere. The user
+/// "writer" can write everywhere, "reader" can read everything except secret, and "elsewhere" can
+/// write only to elsewhere. All users have the password that is passed to the constructor.
+/// - "open" allows anonymous reads and writes.
+/// - "readable" allows anonymous reads; only users can write.
 class SvnServers {
 public:
-    /// What the certificate of an https port is like.
+    /// The kinds of TLS certificate. Apache has one HTTPS port for each kind.
     enum Certificate : quint8 { Good, Unknown, Expired, OtherHost };
 
     explicit SvnServers(QString password);
 
+    /// Creates the repositories and starts both servers. Returns false if a server does not start.
     bool start();
     QByteArray output() const { return m_svnserve.output() + m_apache.output(); }
 
     QString svn(const QString &path) const;
-    /// With basic authentication.
+    /// Returns the HTTP URL of `path`, which requires basic authentication.
     QString http(const QString &path) const;
     QString https(Certificate certificate, const QString &path) const;
-    /// Without any.
+    /// Returns an HTTP URL of `path` that requires no authentication.
     QString open(const QString &path) const;
-    /// Of "svn", "http" or "https".
+    /// Returns the port for `scheme`, which is "svn", "http" or "https".
     int portOf(const QString &scheme) const;
 
-    /// The file with the certificate of the only authority to trust.
-    QString authority() const { return m_apache.path(QStringLiteral("ca.pem")); }
-    /// The fingerprint as openssl tells it: "AB:CD:...".
+    /// Returns the path of the CA certificate that clients should trust.
+    QString caCertificateFile() const { return m_apache.path(QStringLiteral("ca.pem")); }
+    /// Returns the certificate's SHA-256 fingerprint in the format of openssl: "AB:CD:...".
     QString sha256(Certificate certificate) const;
-    /// How often somebody sent a request over the port of that certificate.
-    qsizetype signInsOver(Certificate certificate) const;
-    /// An empty folder for HOME.
+    /// Returns the number of requests on the port of `certificate`, or -1 if the log is unreadable.
+    qsizetype requestCount(Certificate certificate) const;
+    /// Returns an empty folder that clients can use as HOME.
     QString home() const;
 
     QString uuid() const;
-    QByteArray youngest(const QString &name) const;
-    /// What "svnadmin COMMAND" says about a repository.
-    QByteArray admin(const QString &command, const QString &name) const;
+    /// Returns the latest revision number of the repository `name`.
+    QByteArray latestRevision(const QString &name) const;
+    /// Runs "svnadmin COMMAND" on the repository `name` and returns the output.
+    QByteArray runSvnadmin(const QString &command, const QString &name) const;
 
 private:
     QString repository(const QString &name) const;
     void makeRepositories();
-    void writeAccess();
+    void writeAccessFiles();
     void makeCertificates();
     QByteArray apacheConfiguration() const;
 

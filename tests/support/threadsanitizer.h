@@ -2,7 +2,7 @@
 
 #include <QTest>
 
-/// The thread sanitizer of clang 14 does not support QProcess. All other builds run such a test.
+/// Skips the test in builds with the thread sanitizer, which does not support QProcess in clang 14.
 #define DAS_STARTS_PROGRAMS()
 #ifdef __has_feature
 #if __has_feature(thread_sanitizer)

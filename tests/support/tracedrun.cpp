@@ -12,35 +12,35 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kPatience = 120'000; // ms
+constexpr int kTimeoutMs = 120'000;
 
-/// Whether a system call makes a file that others may read or write.
-bool makesOpenFile(const QByteArray &line)
+/// Returns whether the traced system call creates a file that other users can access.
+bool createsInsecureFile(const QByteArray &line)
 {
-    static const QRegularExpression made(
+    static const QRegularExpression creationPattern(
         u"\\b(?:openat|open)\\(.*O_(?:CREAT|TMPFILE)[^,]*, 0([0-7]+)|\\bcreat\\(.*, 0([0-7]+)"_s);
-    const QRegularExpressionMatch match = made.match(QString::fromLatin1(line));
+    const QRegularExpressionMatch match = creationPattern.match(QString::fromLatin1(line));
     const QString mode = match.captured(1) + match.captured(2);
     return match.hasMatch() && (mode.toUInt(nullptr, 8) & 077U) != 0;
 }
 
-/// Whether it starts the program itself, or what that goes on as.
-bool isOwnStart(const QByteArray &line)
+/// Returns whether the traced execve() call starts das-setup or das-setup-services.
+bool startsDasSetup(const QByteArray &line)
 {
-    static const QRegularExpression own(u" execve\\(\"[^\"]*/das-setup(-services)?\""_s);
-    return own.match(QString::fromUtf8(line)).hasMatch();
+    static const QRegularExpression programPattern(u" execve\\(\"[^\"]*/das-setup(-services)?\""_s);
+    return programPattern.match(QString::fromUtf8(line)).hasMatch();
 }
 
-void read(const QByteArray &trace, TracedRun &run)
+void parseTrace(const QByteArray &trace, TracedRun &run)
 {
     for (const QByteArray &line : trace.split('\n')) {
         if (line.contains(" execve(")) {
-            if (!isOwnStart(line))
-                run.starts.append(line);
+            if (!startsDasSetup(line))
+                run.execCalls.append(line);
         } else if (line.contains("write") && !line.contains("resumed>")) {
             run.writes.append(line);
-        } else if (makesOpenFile(line)) {
-            run.openFiles.append(line);
+        } else if (createsInsecureFile(line)) {
+            run.insecureFileCreations.append(line);
         }
     }
 }
@@ -51,26 +51,28 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
                     const QString &inject)
 {
-    const QTemporaryDir folder; // the trace holds what must not be found elsewhere
+    const QTemporaryDir folder; // The trace contains passwords, so it gets a separate folder.
     const QString trace = folder.filePath(u"trace"_s);
-    QStringList words{u"-c"_s, u"umask 0; exec \"$@\""_s,
-                      u"sh"_s, u"strace"_s,
-                      u"-f"_s, u"-qq"_s,
-                      u"-v"_s, u"-y"_s,
-                      u"-s"_s, u"1000000"_s,
-                      u"-o"_s, trace,
-                      u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,rename"_s};
+    QStringList straceCommand{
+        u"-c"_s, u"umask 0; exec \"$@\""_s,
+        u"sh"_s, u"strace"_s,
+        u"-f"_s, u"-qq"_s,
+        u"-v"_s, u"-y"_s,
+        u"-s"_s, u"1000000"_s,
+        u"-o"_s, trace,
+        u"-e"_s, u"trace=execve,openat,open,creat,write,pwrite64,writev,rename"_s};
     if (!inject.isEmpty())
-        words += {u"-e"_s, u"inject="_s + inject};
+        straceCommand += {u"-e"_s, u"inject="_s + inject};
     QProcess process;
-    QProcessEnvironment traced = environment;
-    traced.insert(u"ASAN_OPTIONS"_s, u"detect_leaks=0"_s); // it traces the program itself for that
-    process.setProcessEnvironment(traced);
+    QProcessEnvironment tracedEnvironment = environment;
+    // LeakSanitizer needs to trace the process, which conflicts with strace.
+    tracedEnvironment.insert(u"ASAN_OPTIONS"_s, u"detect_leaks=0"_s);
+    process.setProcessEnvironment(tracedEnvironment);
     process.setWorkingDirectory(workingFolder);
     process.setStandardInputFile(QProcess::nullDevice());
-    process.start(u"sh"_s, words + QStringList{program} + arguments);
+    process.start(u"sh"_s, straceCommand + QStringList{program} + arguments);
     TracedRun run;
-    if (!process.waitForFinished(kPatience))
+    if (!process.waitForFinished(kTimeoutMs))
         return run;
     run.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode()
                                                                 : 128 + process.exitCode();
@@ -79,7 +81,7 @@ TracedRun runTraced(const QString &program, const QStringList &arguments,
     QFile file(trace);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("strace has written nothing: %s", run.err.constData());
-    read(file.readAll(), run);
+    parseTrace(file.readAll(), run);
     return run;
 }
 

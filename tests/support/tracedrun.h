@@ -5,18 +5,21 @@
 
 namespace das::test {
 
-/// What a program and its children did, as strace saw it. The umask was 0: a file is as open as the
-/// program has asked for.
+/// The behaviour of a program and its child processes, as recorded by strace. The umask is 0, so
+/// new files get exactly the permissions that the program requests.
 struct TracedRun {
-    int exitCode = -1; ///< 128 and the signal where one ended it
+    int exitCode = -1; ///< 128 plus the signal number if the program was killed; -1 on timeout.
     QByteArray out;
     QByteArray err;
-    QList<QByteArray> starts;    ///< of other programs, with their arguments and environments
-    QList<QByteArray> openFiles; ///< how files were made that others may read or write
-    QList<QByteArray> writes;    ///< what was written, and where
+    /// The execve() calls that start other programs, with their arguments and environments.
+    QList<QByteArray> execCalls;
+    QList<QByteArray>
+        insecureFileCreations; ///< The calls that create files which other users can access.
+    QList<QByteArray> writes;  ///< The write calls, with their target paths and data.
 };
 
-/// How the system is to get in the way, in the words of strace: "rename:signal=KILL:when=3".
+/// Runs `program` under strace. `inject` is an optional fault injection in the syntax of strace,
+/// such as "rename:signal=KILL:when=3".
 TracedRun runTraced(const QString &program, const QStringList &arguments,
                     const QProcessEnvironment &environment, const QString &workingFolder,
                     const QString &inject = {});

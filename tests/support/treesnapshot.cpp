@@ -41,7 +41,7 @@ TreeEntry entryOf(const QString &path)
 
 } // namespace
 
-Tree treeOf(const QString &folder)
+Tree snapshotTree(const QString &folder)
 {
     Tree tree;
     QDirIterator iterator(folder,
@@ -63,7 +63,7 @@ Tree withoutTimes(Tree tree)
     return tree;
 }
 
-QString differenceOf(const Tree &actual, const Tree &expected)
+QString firstDifference(const Tree &actual, const Tree &expected)
 {
     for (auto entry = expected.cbegin(); entry != expected.cend(); ++entry) {
         const auto found = actual.constFind(entry.key());

@@ -6,26 +6,27 @@
 
 namespace das::test {
 
-/// What a file, folder or symbolic link of a tree is.
+/// A snapshot of one file, folder or symbolic link.
 struct TreeEntry {
-    uint mode = 0; ///< type and permission bits
+    uint mode = 0; ///< The file type and permission bits, as in st_mode.
     uint owner = 0;
     uint group = 0;
-    QByteArray content;  ///< of a file; the target of a symbolic link
-    qint64 modified = 0; ///< nanoseconds; 0 for folders
+    QByteArray content;  ///< The contents of a file, or the target of a symbolic link.
+    qint64 modified = 0; ///< The modification time in nanoseconds; 0 except for regular files.
 
     bool operator==(const TreeEntry &) const = default;
 };
 
+/// A snapshot of a folder, keyed by relative path.
 using Tree = QMap<QString, TreeEntry>;
 
-/// Everything below a folder, without the backups of das-setup.
-Tree treeOf(const QString &folder);
+/// Takes a snapshot of everything below `folder`, except the das-setup-backup folders.
+Tree snapshotTree(const QString &folder);
 
-/// The same without times, which differ between runs.
+/// Returns `tree` without modification times, which differ between runs.
 Tree withoutTimes(Tree tree);
 
-/// The first difference, in words; empty if there is none.
-QString differenceOf(const Tree &actual, const Tree &expected);
+/// Describes the first difference between two snapshots. Returns an empty string if they are equal.
+QString firstDifference(const Tree &actual, const Tree &expected);
 
 } // namespace das::test

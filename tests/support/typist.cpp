@@ -9,31 +9,31 @@ namespace das::test {
 
 using namespace Qt::StringLiterals;
 
-Typist::Typist() : m_person(newPlan()) {}
+KeyboardUser::KeyboardUser() : m_user(newPlan()) {}
 
-void Typist::planCluster(const ClusterNotes &notes)
+void KeyboardUser::planCluster(const ClusterNotes &notes)
 {
     const QList<std::function<void()>> steps{
 
         [&] { enter(notes.pack); },
-        [&] { goOnTo(u"databases"_s); },
+        [&] { continueTo(u"databases"_s); },
         [&] { enter(notes.databaseHost); },
         [&] { tabTo(u"mysqlPasswordEdit"_s); },
         [&] { enter(notes.databasePassword); },
-        [&] { goOnTo(u"event-store"_s); },
+        [&] { continueTo(u"event-store"_s); },
         [&] { paste(notes.hostsLines); },
-        [&] { goOnTo(u"nodes"_s); },
+        [&] { continueTo(u"nodes"_s); },
         [&] { paste(notes.addresses.join(u'\n')); },
-        [&] { m_person.press(Qt::Key_Return); }, // takes what the preview shows
-        [&] { goOnTo(u"deployment-synchronizer"_s); },
+        [&] { m_user.press(Qt::Key_Return); }, // Accept the preview of the pasted addresses.
+        [&] { continueTo(u"deployment-synchronizer"_s); },
         [&] { enter(notes.repository); },
         [&] { tabTo(u"svnUserEdit"_s); },
         [&] { enter(notes.svnUser); },
         [&] { tabTo(u"svnPasswordEdit"_s); },
         [&] { enter(notes.svnPassword); },
-        [&] { goOnTo(u"topology"_s); },
-        [&] { goOnTo(u"changes"_s); },
-        [&] { goOnTo(u"write"_s); }};
+        [&] { continueTo(u"topology"_s); },
+        [&] { continueTo(u"changes"_s); },
+        [&] { continueTo(u"write"_s); }};
     for (const std::function<void()> &step : steps) {
         step();
         if (QTest::currentTestFailed())
@@ -41,41 +41,42 @@ void Typist::planCluster(const ClusterNotes &notes)
     }
 }
 
-void Typist::enter(const QString &value)
+void KeyboardUser::enter(const QString &value)
 {
-    m_person.press(Qt::Key_A, Qt::ControlModifier);
-    m_person.type(value);
-    ++m_typed;
+    m_user.press(Qt::Key_A, Qt::ControlModifier);
+    m_user.type(value);
+    ++m_enteredValueCount;
 }
 
-void Typist::paste(const QString &text)
+void KeyboardUser::paste(const QString &text)
 {
     QApplication::clipboard()->setText(text);
-    m_person.press(Qt::Key_V, Qt::ControlModifier);
-    ++m_typed;
+    m_user.press(Qt::Key_V, Qt::ControlModifier);
+    ++m_enteredValueCount;
 }
 
-void Typist::tabTo(const QString &name)
+void KeyboardUser::tabTo(const QString &name)
 {
-    const QWidget *field = m_person.driver().find(name);
+    const QWidget *field = m_user.driver().find(name);
     const QWidget *start = QApplication::focusWidget();
     do
-        m_person.press(Qt::Key_Tab);
+        m_user.press(Qt::Key_Tab);
     while (QApplication::focusWidget() != field && QApplication::focusWidget() != start);
     QCOMPARE(QApplication::focusWidget(), field);
 }
 
-void Typist::goOnTo(const QString &step)
+void KeyboardUser::continueTo(const QString &step)
 {
-    WizardDriver &driver = m_person.driver();
-    const auto isThere = [&] {
-        // A page may begin to look at what was typed when it is left, and stay meanwhile.
+    WizardDriver &driver = m_user.driver();
+    const auto tryToReachStep = [&] {
+        // Leaving a page can start a check of the input, which keeps the wizard on that page.
         if (driver.step() != step && driver.isNextEnabled())
-            m_person.press(Qt::Key_Right, Qt::AltModifier);
+            m_user.press(Qt::Key_Right, Qt::AltModifier);
         return driver.step() == step;
     };
-    QTRY_VERIFY2_WITH_TIMEOUT(isThere(), qPrintable(driver.step() + u": "_s + driver.reason()),
-                              kComputing);
+    QTRY_VERIFY2_WITH_TIMEOUT(tryToReachStep(),
+                              qPrintable(driver.step() + u": "_s + driver.reason()),
+                              kBackgroundWorkTimeoutMs);
 }
 
 } // namespace das::test

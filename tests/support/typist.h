@@ -4,45 +4,46 @@
 
 namespace das::test {
 
-/// What somebody has at hand who sets up the seven nodes of the guide for the first time.
+/// The values that a new user enters to set up the seven-node cluster from the guide.
 struct ClusterNotes {
-    QString pack; ///< the stock pack's zip
+    QString pack; ///< The path of the product pack (a zip file).
     QString databaseHost = QStringLiteral("192.0.2.53");
     QString databasePassword = QStringLiteral("My5ql-secret");
     /// On one line, as WSO2's guide prints its hosts.
     QString hostsLines = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
                                         "hbase3.example.com 192.0.2.168 hbase2.example.com");
-    QStringList addresses = {}; ///< of the nodes
+    QStringList addresses = {}; ///< The IP addresses of the nodes.
     QString repository = QStringLiteral("http://svn.example.com/svn/das300rc_repo");
     QString svnUser = QStringLiteral("das");
     QString svnPassword = QStringLiteral("Svn-s3cret");
 };
 
-/// A person who has a keyboard only, and an empty profile.
-class Typist {
+/// Simulates a first-time user who has no saved settings and uses only the keyboard.
+class KeyboardUser {
 public:
-    Typist();
+    KeyboardUser();
 
-    Person &person() { return m_person; }
-    /// How many values were typed or pasted so far.
-    int typed() const { return m_typed; }
+    SimulatedUser &person() { return m_user; }
+    /// Returns the number of values that were typed or pasted so far.
+    int enteredValueCount() const { return m_enteredValueCount; }
 
-    /// Goes from Start to Write, until one key would write the nodes. Ends early where the test has
-    /// failed.
+    /// Fills in all pages from the start page to the deployment page, but does not deploy. Returns
+    /// early if the test fails.
     void planCluster(const ClusterNotes &notes);
 
-    /// Types over the field that has the focus.
+    /// Replaces the text of the focused field by typing `value`.
     void enter(const QString &value);
     void paste(const QString &text);
-    /// Tab, until that widget has the focus.
+    /// Presses Tab until the widget with the object name `name` has the focus.
     void tabTo(const QString &name);
-    /// Alt+N, once it does something.
-    void goOnTo(const QString &step);
+    /// Presses Alt+Right whenever Next is enabled, until the wizard shows the page `step`.
+    void continueTo(const QString &step);
 
 private:
-    PrivateSettings m_profile; ///< before anything looks into it
-    Person m_person;
-    int m_typed = 0;
+    PrivateSettings
+        m_settings; ///< Declared first, so that it exists before the wizard reads settings.
+    SimulatedUser m_user;
+    int m_enteredValueCount = 0;
 };
 
 } // namespace das::test

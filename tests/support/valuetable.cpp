@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-Result<QDomDocument> document(const QString &file, const QByteArray &bytes)
+Result<QDomDocument> parseXml(const QString &file, const QByteArray &bytes)
 {
     QDomDocument xml;
     QString message;
@@ -28,7 +28,7 @@ Result<QDomDocument> document(const QString &file, const QByteArray &bytes)
     return xml;
 }
 
-/// One step of a path: "name", "name[child='value']" or "name[@attribute='value']".
+/// One step of an XML path: "name", "name[child='value']" or "name[@attribute='value']".
 struct Step {
     QString name;
     QString key;
@@ -37,7 +37,7 @@ struct Step {
     bool isAttribute = false;
 };
 
-Result<QList<Step>> steps(const QString &path)
+Result<QList<Step>> parsePath(const QString &path)
 {
     static const QRegularExpression pattern(
         uR"(/(@?)([\w:.-]+)(?:\[(@?)([\w:.-]+)='([^']*)'\])?)"_s);
@@ -66,7 +66,7 @@ bool matches(const QDomElement &element, const Step &step)
                                : element.firstChildElement(step.key).text() == step.value;
 }
 
-QList<QDomNode> placesBelow(const QDomNode &place, const Step &step)
+QList<QDomNode> matchingChildren(const QDomNode &place, const Step &step)
 {
     QList<QDomNode> found;
     if (step.isAttribute) {
@@ -85,14 +85,14 @@ QList<QDomNode> placesBelow(const QDomNode &place, const Step &step)
 
 Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
 {
-    const Result<QList<Step>> way = steps(path);
-    if (!way)
-        return tl::unexpected(way.error());
+    const Result<QList<Step>> pathSteps = parsePath(path);
+    if (!pathSteps)
+        return tl::unexpected(pathSteps.error());
     QList<QDomNode> places{xml};
-    for (const Step &step : *way) {
+    for (const Step &step : *pathSteps) {
         QList<QDomNode> next;
         for (const QDomNode &place : std::as_const(places))
-            next += placesBelow(place, step);
+            next += matchingChildren(place, step);
         places = next;
     }
     QStringList values;
@@ -101,7 +101,7 @@ Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
     return values;
 }
 
-/// The key or value of a line of a properties file without its escapes.
+/// Resolves the escape sequences in a key or value of a properties file.
 QString unescaped(const QString &text)
 {
     static const QRegularExpression escape(uR"(\\(u([0-9a-fA-F]{4})|.))"_s);
@@ -123,13 +123,13 @@ QString unescaped(const QString &text)
     return plain + text.mid(end);
 }
 
-/// A properties file as java.util.Properties reads it: the last of several lines with one key wins.
-QMap<QString, QString> properties(const QByteArray &bytes)
+/// Parses a properties file like java.util.Properties. If a key is repeated, the last value wins.
+QMap<QString, QString> parseProperties(const QByteArray &bytes)
 {
     static const QRegularExpression continued(uR"((?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*)"_s);
     static const QRegularExpression entry(
         uR"(^[ \t\f]*((?:\\.|[^\\ \t\f:=])+)(?:[ \t\f]*[:=]|[ \t\f]|$)[ \t\f]*(.*)$)"_s);
-    QMap<QString, QString> read;
+    QMap<QString, QString> entries;
     const QString text = QString::fromLatin1(bytes).replace(continued, u"\\1"_s);
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     const QStringList lines = text.split(lineEnd);
@@ -139,12 +139,12 @@ QMap<QString, QString> properties(const QByteArray &bytes)
             continue;
         const QRegularExpressionMatch match = entry.match(line);
         if (match.hasMatch())
-            read.insert(unescaped(match.captured(1)), unescaped(match.captured(2)));
+            entries.insert(unescaped(match.captured(1)), unescaped(match.captured(2)));
     }
-    return read;
+    return entries;
 }
 
-bool write(const QString &path, const QByteArray &bytes)
+bool writeExecutable(const QString &path, const QByteArray &bytes)
 {
     QFile file(path);
     return QDir().mkpath(QFileInfo(path).path()) && file.open(QFile::WriteOnly) &&
@@ -152,7 +152,7 @@ bool write(const QString &path, const QByteArray &bytes)
            file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
-Result<QByteArray> run(const QStringList &arguments, const QProcessEnvironment &environment)
+Result<QByteArray> runShell(const QStringList &arguments, const QProcessEnvironment &environment)
 {
     QProcess shell;
     shell.setProcessEnvironment(environment);
@@ -163,18 +163,18 @@ Result<QByteArray> run(const QStringList &arguments, const QProcessEnvironment &
     return shell.readAllStandardOutput();
 }
 
-/// What the launcher hands to java, one a line: it is run with a "java" that prints its arguments
-/// and its environment.
+/// Returns the arguments and environment variables that the launcher passes to java. The launcher
+/// is run with a fake java that prints them.
 Result<QStringList> javaArguments(const QByteArray &launcher)
 {
     const QTemporaryDir home;
     const QString script = home.filePath(u"bin/wso2server.sh"_s);
-    if (!write(script, launcher) ||
-        !write(home.filePath(u"bin/java"_s), "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\n"))
+    if (!writeExecutable(script, launcher) ||
+        !writeExecutable(home.filePath(u"bin/java"_s), "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\n"))
         return fail(u"could not write the launcher"_s, script);
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"JAVA_HOME"_s, home.path());
-    const Result<QByteArray> output = run({script}, environment);
+    const Result<QByteArray> output = runShell({script}, environment);
     if (!output)
         return tl::unexpected(output.error());
     return QString::fromUtf8(*output).split(u'\n', Qt::SkipEmptyParts);
@@ -224,28 +224,28 @@ Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const
     if (file.endsWith(u".sh"_s))
         return launcherValues(bytes, place);
     if (!file.endsWith(u".xml"_s)) {
-        const QMap<QString, QString> read = properties(bytes);
-        return read.contains(place) ? QStringList{read.value(place)} : QStringList();
+        const QMap<QString, QString> entries = parseProperties(bytes);
+        return entries.contains(place) ? QStringList{entries.value(place)} : QStringList();
     }
-    const Result<QDomDocument> xml = document(file, bytes);
+    const Result<QDomDocument> xml = parseXml(file, bytes);
     if (!xml)
         return tl::unexpected(xml.error());
     return xmlValues(*xml, place);
 }
 
-Result<> parses(const QString &file, const QByteArray &bytes)
+Result<> checkSyntax(const QString &file, const QByteArray &bytes)
 {
     if (file.endsWith(u".xml"_s)) {
-        const Result<QDomDocument> xml = document(file, bytes);
+        const Result<QDomDocument> xml = parseXml(file, bytes);
         return xml ? Result<>() : tl::unexpected(xml.error());
     }
     if (!file.endsWith(u".sh"_s))
         return {};
     const QTemporaryDir folder;
     const QString script = folder.filePath(u"launcher.sh"_s);
-    if (!write(script, bytes))
+    if (!writeExecutable(script, bytes))
         return fail(u"could not write the launcher"_s, script);
-    const Result<QByteArray> output = run({u"-n"_s, script}, QProcessEnvironment());
+    const Result<QByteArray> output = runShell({u"-n"_s, script}, QProcessEnvironment());
     return output ? Result<>() : tl::unexpected(output.error());
 }
 

@@ -9,28 +9,33 @@
 
 namespace das::test {
 
-/// One line of a table below tests/data/values: "NODES | FILE | PLACE | VALUES".
+/// One line of a table in tests/data/values, in the format "NODES | FILE | PLACE | VALUES".
 struct ExpectedValue {
-    QStringList nodes; ///< ids; "*" is every node
-    QString file;      ///< below the home; for kChangedFiles a folder
-    QString place;     ///< as valuesAt() takes it, or kChangedFiles
+    QStringList nodes; ///< The node IDs; "*" selects all nodes.
+    QString file;      ///< The path within the installation folder; a folder for kChangedFiles.
+    QString place;     ///< The location in the file (see valuesAt()), or kChangedFiles.
     QStringList values;
-    QString where; ///< "table.txt:12"
+    QString where; ///< The source of the line for failure messages, such as "table.txt:12".
 };
 
-/// As a place: the files of the folder that the node's bundle holds.
+/// A special PLACE whose values are the files that the node's bundle contains in the given folder.
 inline constexpr QStringView kChangedFiles = u"(changed files)";
 
-/// Reads tests/data/values/NAME.txt. Lines with "#" are comments; VALUES are separated by " ; ",
-/// one for each place that matches, and "(none)" stands for no place at all.
+/// Reads tests/data/values/NAME.txt. Fails if it is unreadable or a line lacks four columns.
+///
+/// Lines that start with "#" are comments. VALUES has one value for each match of PLACE, separated
+/// by " ; ". The value "(none)" means that PLACE must not match.
 Result<QList<ExpectedValue>> readValueTable(const QString &name);
 
-/// Every value at `place`, as a parser of our own choice reads it: in XML the elements or
-/// attributes of a path such as "/a/b[@name='x']/c[id='y']/@z"; in spark-defaults.conf a key; in a
-/// launcher the "-Dname" that its java command really gets, or a variable of its environment.
+/// Returns all values at `place` in a file, using parsers that are independent of the program.
+///
+/// For XML, `place` is a path such as "/a/b[@name='x']/c[id='y']/@z". For a properties file, it is
+/// a key. For a launcher script, it is a "-Dname" option or an environment variable that java gets.
+/// Fails if the XML or the path is malformed, or if the launcher fails.
 Result<QStringList> valuesAt(const QString &file, const QByteArray &bytes, const QString &place);
 
-/// Whether the file can be read at all: well-formed XML, a shell script that passes "sh -n".
-Result<> parses(const QString &file, const QByteArray &bytes);
+/// Fails if an XML file is not well-formed or a shell script fails "sh -n". Other files always
+/// pass.
+Result<> checkSyntax(const QString &file, const QByteArray &bytes);
 
 } // namespace das::test

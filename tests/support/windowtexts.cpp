@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kMaxRows = 60;
 
-QList<QWidget *> shownIn(QWidget &window)
+QList<QWidget *> visibleWidgets(QWidget &window)
 {
     QList<QWidget *> shown;
     for (QWidget *widget : window.findChildren<QWidget *>()) {
@@ -32,18 +32,18 @@ QList<QWidget *> shownIn(QWidget &window)
     return shown;
 }
 
-class Collector {
+class TextCollector {
 public:
-    explicit Collector(const QWidget &widget)
+    explicit TextCollector(const QWidget &widget)
         : m_place(QString::fromLatin1(widget.metaObject()->className()) + u' ' +
                   widget.objectName())
     {
     }
 
-    void add(const QString &text, const QString &what)
+    void add(const QString &text, const QString &kind)
     {
         if (!text.trimmed().isEmpty())
-            texts.append({text, m_place + u", "_s + what});
+            texts.append({text, m_place + u", "_s + kind});
     }
     void addModel(const QAbstractItemModel &model, const QModelIndex &parent, bool hasHeader)
     {
@@ -64,8 +64,8 @@ private:
     QString m_place;
 };
 
-/// It has the text of its action, and shows only the picture.
-bool isPictureInField(const QWidget &widget)
+/// Returns whether `widget` is an action button inside a line edit, which shows only its icon.
+bool isLineEditAction(const QWidget &widget)
 {
     return qobject_cast<const QLineEdit *>(widget.parentWidget()) != nullptr;
 }
@@ -81,7 +81,7 @@ QString textOf(const QWidget &widget)
     return {};
 }
 
-/// Commands are the same in every language.
+/// Returns whether `widget` is part of a CommandBlock. Shell commands are not translated.
 bool isCommand(const QWidget &widget)
 {
     const QWidget *parent = widget.parentWidget();
@@ -90,7 +90,7 @@ bool isCommand(const QWidget &widget)
     return parent != nullptr;
 }
 
-bool wraps(const QWidget &widget)
+bool hasWordWrap(const QWidget &widget)
 {
     const auto *label = qobject_cast<const QLabel *>(&widget);
     return label != nullptr && label->wordWrap();
@@ -101,77 +101,78 @@ bool wraps(const QWidget &widget)
 QList<WindowText> textsOf(QWidget &window)
 {
     QList<WindowText> texts;
-    for (QWidget *widget : shownIn(window)) {
-        Collector found(*widget);
+    for (QWidget *widget : visibleWidgets(window)) {
+        TextCollector collector(*widget);
         if (!isCommand(*widget))
-            found.add(textOf(*widget), u"text"_s);
-        found.add(widget->toolTip(), u"tool tip"_s);
-        found.add(widget->accessibleName(), u"name"_s);
-        found.add(widget->accessibleDescription(), u"description"_s);
+            collector.add(textOf(*widget), u"text"_s);
+        collector.add(widget->toolTip(), u"tool tip"_s);
+        collector.add(widget->accessibleName(), u"name"_s);
+        collector.add(widget->accessibleDescription(), u"description"_s);
         if (const auto *edit = qobject_cast<const QLineEdit *>(widget))
-            found.add(edit->placeholderText(), u"placeholder"_s);
+            collector.add(edit->placeholderText(), u"placeholder"_s);
         if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {
             for (int i = 0; i < tabs->count(); ++i)
-                found.add(tabs->tabText(i), u"tab"_s);
+                collector.add(tabs->tabText(i), u"tab"_s);
         }
         if (const auto *combo = qobject_cast<const QComboBox *>(widget))
-            found.addModel(*combo->model(), {}, false);
+            collector.addModel(*combo->model(), {}, false);
         const auto *view = qobject_cast<const QAbstractItemView *>(widget);
         if (view != nullptr && view->model() != nullptr &&
             qobject_cast<const QHeaderView *>(widget) == nullptr)
-            found.addModel(*view->model(), {}, true);
-        texts += found.texts;
+            collector.addModel(*view->model(), {}, true);
+        texts += collector.texts;
     }
     return texts;
 }
 
-QList<WindowText> cutTextsOf(QWidget &window)
+QList<WindowText> truncatedTexts(QWidget &window)
 {
-    QList<WindowText> cut;
-    for (const QWidget *widget : shownIn(window)) {
+    QList<WindowText> truncated;
+    for (const QWidget *widget : visibleWidgets(window)) {
         const QString text = textOf(*widget);
         const auto *tabs = qobject_cast<const QTabBar *>(widget);
         const bool isElided = (!text.isEmpty() && widget->toolTip() == text) ||
                               qobject_cast<const ElidedLabel *>(widget) != nullptr ||
                               qobject_cast<const ChevronButton *>(widget) != nullptr;
-        if ((text.isEmpty() && tabs == nullptr) || isElided || wraps(*widget) ||
-            isPictureInField(*widget))
+        if ((text.isEmpty() && tabs == nullptr) || isElided || hasWordWrap(*widget) ||
+            isLineEditAction(*widget))
             continue;
         if (widget->sizeHint().width() > widget->width())
-            cut.append({text, u"%1 %2: %3 px of %4"_s
-                                  .arg(QString::fromLatin1(widget->metaObject()->className()),
-                                       widget->objectName())
-                                  .arg(widget->width())
-                                  .arg(widget->sizeHint().width())});
+            truncated.append({text, u"%1 %2: %3 px of %4"_s
+                                        .arg(QString::fromLatin1(widget->metaObject()->className()),
+                                             widget->objectName())
+                                        .arg(widget->width())
+                                        .arg(widget->sizeHint().width())});
     }
-    return cut;
+    return truncated;
 }
 
-QList<WindowText> sharedShortcutsOf(QWidget &window)
+QList<WindowText> duplicateMnemonics(QWidget &window)
 {
-    QHash<QKeySequence, QString> taken;
-    QList<WindowText> shared;
-    const auto take = [&taken, &shared](const QString &text, const QWidget &widget) {
+    QHash<QKeySequence, QString> usedMnemonics;
+    QList<WindowText> duplicates;
+    const auto checkMnemonic = [&usedMnemonics, &duplicates](const QString &text,
+                                                             const QWidget &widget) {
         const QKeySequence keys = QKeySequence::mnemonic(text);
         if (keys.isEmpty())
             return;
-        if (taken.contains(keys))
-            shared.append({text, keys.toString() + u" of "_s + widget.objectName() +
-                                     u" is also that of "_s + taken[keys]});
-        taken.insert(keys, text);
+        if (usedMnemonics.contains(keys))
+            duplicates.append({text, keys.toString() + u" of "_s + widget.objectName() +
+                                         u" is also that of "_s + usedMnemonics[keys]});
+        usedMnemonics.insert(keys, text);
     };
-    for (const QWidget *widget : shownIn(window)) {
+    for (const QWidget *widget : visibleWidgets(window)) {
         const auto *label = qobject_cast<const QLabel *>(widget);
         const bool isPlain = qobject_cast<const ElidedLabel *>(widget) != nullptr;
         if (isPlain || (label != nullptr && label->buddy() == nullptr))
             continue;
-        take(textOf(*widget), *widget);
+        checkMnemonic(textOf(*widget), *widget);
         if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {
             for (int i = 0; i < tabs->count(); ++i)
-                take(tabs->tabText(i), *widget);
+                checkMnemonic(tabs->tabText(i), *widget);
         }
     }
-    return shared;
+    return duplicates;
 }
 
 } // namespace das::test

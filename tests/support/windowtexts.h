@@ -7,20 +7,20 @@ class QWidget;
 
 namespace das::test {
 
-/// A text that a person sees in a window, or that a screen reader says.
+/// A text that is visible in a window or exposed to screen readers.
 struct WindowText {
     QString text;
-    QString place; ///< class and name of the widget, what of it
+    QString place; ///< The widget's class and object name, and the kind of text, for messages.
 };
 
-/// Everything but commands in `window` that is shown now, its tool tips and the names of its
-/// controls.
+/// Returns the texts, tool tips and accessible names of all visible widgets in `window`. The text
+/// of shell commands is left out.
 QList<WindowText> textsOf(QWidget &window);
 
-/// What does not fit: labels, buttons and tabs that are narrower than their text.
-QList<WindowText> cutTextsOf(QWidget &window);
+/// Returns the labels, buttons and tab bars that are too narrow for their text.
+QList<WindowText> truncatedTexts(QWidget &window);
 
-/// Shortcuts (Alt and a letter) that two controls share.
-QList<WindowText> sharedShortcutsOf(QWidget &window);
+/// Returns the texts whose mnemonic (Alt and a letter) is already used by another visible control.
+QList<WindowText> duplicateMnemonics(QWidget &window);
 
 } // namespace das::test

@@ -75,13 +75,14 @@ void FakeDialogs::showHelp(const QString &title, const QString &text,
 
 PrivateSettings::PrivateSettings()
 {
-    // Where one looks for jars that were downloaded.
+    // The wizard searches the Downloads folder below HOME for jars.
     qputenv("HOME", m_folder.path().toLocal8Bit());
     qputenv("XDG_DATA_HOME", m_folder.filePath(u"data"_s).toLocal8Bit());
     qputenv("XDG_CACHE_HOME", m_folder.filePath(u"cache"_s).toLocal8Bit());
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope,
                        m_folder.filePath(u"settings"_s));
-    QSettings().setValue(u"write/target"_s, u"bundles"_s); // the preset one signs in to the nodes
+    // Choose node bundles, because the default target signs in to the nodes.
+    QSettings().setValue(u"write/target"_s, u"bundles"_s);
 }
 
 WizardDriver::WizardDriver(const ClusterPlan &plan, const QList<PageEntry> &pages)
@@ -142,7 +143,7 @@ QString WizardDriver::reason()
     return button != nullptr ? button->text() : QString();
 }
 
-void WizardDriver::shot(const QString &name)
+void WizardDriver::saveScreenshot(const QString &name)
 {
     const QString folder = u"screenshots"_s;
     QDir().mkpath(folder);

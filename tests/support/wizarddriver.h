@@ -13,7 +13,7 @@
 
 namespace das::test {
 
-/// Answers at once, with what the test has laid down.
+/// Replaces the wizard's dialogs, and answers each dialog immediately with the preset values.
 class FakeDialogs : public Dialogs {
     Q_OBJECT
 
@@ -35,14 +35,14 @@ public:
     void showHelp(const QString &title, const QString &text,
                   const QList<FieldHelp> &fields) override;
 
-    QString path; ///< empty: the dialog is cancelled
+    QString path; ///< The answer to file and folder dialogs. An empty path cancels the dialog.
     SaveAnswer saveAnswer = SaveAnswer::KeepEditing;
     bool yesAnswer = true;
-    QStringList shown;         ///< every question and message
+    QStringList shown;         ///< The titles or texts of all dialogs that were requested.
     QStringList confirmations; ///< The questions whose default answer is the safe one.
 };
 
-/// Settings and data of the program in a folder of the test; make one before anything else.
+/// Redirects the program's settings and data to a temporary folder. Create this object first.
 class PrivateSettings {
 public:
     PrivateSettings();
@@ -53,8 +53,8 @@ private:
     QTemporaryDir m_folder;
 };
 
-/// A wizard on the screen that finds its widgets by objectName. There is nothing to test in its
-/// plan, so that nothing is ever connected to.
+/// Shows the wizard and operates its widgets by object name. Connection tests are disabled, so the
+/// wizard does not connect to the plan's servers.
 class WizardDriver {
 public:
     explicit WizardDriver(const ClusterPlan &plan = {},
@@ -65,7 +65,8 @@ public:
     FakeDialogs &dialogs() { return m_dialogs; }
     PrivateSettings &files() { return m_settings; }
 
-    /// The widget of that name on the current page, or outside of the pages.
+    /// Returns the widget with the object name `name`, searching the current page first. Fails the
+    /// test and returns nullptr if no such widget exists.
     template <typename Widget = QWidget>
     Widget *find(const QString &name)
     {
@@ -75,17 +76,17 @@ public:
         return widget;
     }
 
-    /// Types the text in the field in place of what is there, and leaves the field.
+    /// Replaces the text of the field `name` by typing `text`, and presses Tab.
     void fill(const QString &name, const QString &text);
     void click(const QString &name);
     void next();
     void back();
     bool isNextEnabled();
     QString step() const { return m_wizard.currentStepId(); }
-    /// The sentence beside Next; empty if there is none.
+    /// Returns the text next to the Next button that explains why it is disabled; may be empty.
     QString reason();
-    /// A picture of the window in the folder of the build, for a person to look at.
-    void shot(const QString &name);
+    /// Saves a screenshot of the window as screenshots/NAME.png in the working folder.
+    void saveScreenshot(const QString &name);
 
 private:
     QWidget *findWidget(const QString &name);

@@ -1,6 +1,6 @@
 #include "support/zookeeperserver.h"
 
-#define THREADED // libzookeeper's functions that wait for their answer
+#define THREADED // Enables the synchronous API of libzookeeper.
 #include <zookeeper/zookeeper.h>
 
 #include <csignal>
@@ -15,7 +15,7 @@ namespace {
 void ignoreEvent(zhandle_t *, int, int, const char *, void *) {}
 void ignoreLog(const char *) {}
 
-/// A session with the server on 127.0.0.1 for as long as this object lives.
+/// A client session with the ZooKeeper server on 127.0.0.1. The destructor closes the session.
 class Session {
 public:
     explicit Session(int port)
@@ -76,7 +76,7 @@ bool ZooKeeperServer::start(const Member &member)
                             u"-cp"_s, u"/usr/share/java/zookeeper.jar"_s,
                             u"org.apache.zookeeper.server.quorum.QuorumPeerMain"_s,
                             m_process.path(u"zoo.cfg"_s)},
-                           member.startedPort == 0 ? member.port : member.startedPort);
+                           member.readinessPort == 0 ? member.port : member.readinessPort);
 }
 
 void ZooKeeperServer::freeze()

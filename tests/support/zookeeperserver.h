@@ -8,22 +8,23 @@
 
 namespace das::test {
 
-/// One ZooKeeper from Debian's package.
+/// Runs one ZooKeeper server from Debian's package.
 class ZooKeeperServer {
 public:
-    /// A member of a quorum. The members share the port, as a plan has it, so each has an address
-    /// of its own: 127.0.0.1, 127.0.0.2, ...
+    /// The settings of one quorum member. A plan has one client port for all members, so each
+    /// member listens on a different address: 127.0.0.1, 127.0.0.2 and so on.
     struct Member {
         int id = 1;
         int port = 0;
-        QByteArray serverLines; ///< "server.1=..." for each member; none: it stands alone
-        int startedPort = 0;    ///< of 127.0.0.1; accepts connections once the member runs
+        QByteArray serverLines; ///< A "server.N=..." line for each member; empty for standalone.
+        int readinessPort = 0;  ///< The port on 127.0.0.1 that start() waits for; 0 means `port`.
     };
 
+    /// Starts the server and returns whether it accepts connections.
     bool start(const Member &member);
     QString host() const { return QStringLiteral("127.0.0.%1").arg(m_id); }
     void kill() { m_process.kill(); }
-    /// Stops the process in its tracks, and lets it run on.
+    /// Suspends the server process with SIGSTOP until thaw() is called.
     void freeze();
     void thaw();
     QByteArray output() const { return m_process.output(); }
@@ -33,17 +34,17 @@ private:
     ServerProcess m_process;
 };
 
-/// Makes a znode, and those above it.
+/// Creates or overwrites a znode, creating its parents if needed. Returns false on failure.
 bool writeZnode(int port, const QString &path, const QByteArray &data);
-/// Removes a znode and what is below it.
+/// Removes a znode and its descendants. Returns false on failure; a missing znode is no failure.
 bool removeZnode(int port, const QString &path);
 
 } // namespace das::test
 
-/// Leaves the test where ZooKeeper is missing.
+/// Skips the test if Java or ZooKeeper is not installed; see DAS_SKIP_MISSING_DEPENDENCY.
 #define DAS_NEEDS_ZOOKEEPER()                                                                      \
     do {                                                                                           \
         DAS_NEEDS_PROGRAM("java");                                                                 \
         if (!QFile::exists(QStringLiteral("/usr/share/java/zookeeper.jar")))                       \
-            DAS_SKIP_HERE("zookeeper is not installed");                                           \
+            DAS_SKIP_MISSING_DEPENDENCY("zookeeper is not installed");                             \
     } while (false)

@@ -26,7 +26,7 @@ private slots:
         QCOMPARE(driver.find<QLabel>(u"sparkAnalyzersLabel"_s)->text(), u"of 2 analyzers"_s);
         QCOMPARE(driver.find<QLineEdit>(u"sparkSymbolicLinkEdit"_s)->text(),
                  u"/home/das_symlink"_s);
-        driver.shot(u"cluster"_s);
+        driver.saveScreenshot(u"cluster"_s);
     }
 
     void fields_change_the_plan()
@@ -89,7 +89,7 @@ private slots:
         driver.fill(u"clusterDomainEdit"_s, {});
         QVERIFY(!driver.wizard().page(u"nodes"_s)->isComplete());
         QVERIFY(driver.find(u"clusterDomainEditFinding"_s)->isVisible());
-        driver.shot(u"cluster-error"_s);
+        driver.saveScreenshot(u"cluster-error"_s);
     }
 
 private:

@@ -212,7 +212,7 @@ private slots:
         QVERIFY(sample.driver.wizard().goToStep(u"changes"_s));
         QTRY_COMPARE(sample.changes().state(), PlannedChanges::State::NotPossible);
         QVERIFY(sample.changes().error().text().contains(u"/no/such.zip"_s));
-        sample.driver.shot(u"changes-no-pack"_s);
+        sample.driver.saveScreenshot(u"changes-no-pack"_s);
         QCOMPARE(sample.driver.find<QPushButton>(u"goToCauseButton"_s)->text(), u"Go to Start"_s);
     }
 
@@ -229,10 +229,10 @@ private slots:
                 tree->setCurrentIndex(tree->model()->index(3, 0, file));
             }
         }
-        sample.driver.shot(u"changes"_s);
+        sample.driver.saveScreenshot(u"changes"_s);
         sample.driver.find<QComboBox>(u"changesGroupingCombo"_s)->setCurrentIndex(1);
         sample.driver.wizard().resize(1024, 700);
-        sample.driver.shot(u"changes-by-file-1024x700"_s);
+        sample.driver.saveScreenshot(u"changes-by-file-1024x700"_s);
     }
 };
 

@@ -144,7 +144,7 @@ private slots:
         QTRY_COMPARE(window.status(), u"Testing 2 of 4. You can keep working."_s);
         QVERIFY(window.texts().contains(u"testing"_s));
         QVERIFY(window.driver.isNextEnabled());
-        window.driver.shot(u"databases-testing"_s);
+        window.driver.saveScreenshot(u"databases-testing"_s);
 
         gate->release(2);
         QTRY_COMPARE(window.button(), u"Test again"_s);
@@ -153,7 +153,7 @@ private slots:
         QVERIFY2(tested.match(window.status()).hasMatch(), qPrintable(window.status()));
         QVERIFY(window.texts().contains(u"The server allows 151, this cluster may open 2,100"_s));
         QVERIFY(window.driver.isNextEnabled());
-        window.driver.shot(u"databases-tested"_s);
+        window.driver.saveScreenshot(u"databases-tested"_s);
 
         window.driver.fill(u"mysqlHostEdit"_s, u"192.0.2.54"_s);
         QCOMPARE(window.button(), u"Test again"_s);
@@ -161,7 +161,7 @@ private slots:
         QVERIFY2(changed.match(window.status()).hasMatch(), qPrintable(window.status()));
         QVERIFY(window.hasResults());
         QVERIFY(window.driver.isNextEnabled());
-        window.driver.shot(u"databases-stale"_s);
+        window.driver.saveScreenshot(u"databases-stale"_s);
     }
 
     void unrelated_plan_change_keeps_the_test_result()
@@ -217,7 +217,7 @@ private slots:
         QCOMPARE(window.status(), u"Enter the password to test the connection."_s);
         QVERIFY(!window.hasResults());
         QVERIFY(window.driver.isNextEnabled());
-        window.driver.shot(probe + u"-password"_s);
+        window.driver.saveScreenshot(probe + u"-password"_s);
         window.driver.fill(field, u"s3cret"_s);
         QCOMPARE(window.status(), u"Not tested"_s);
         window.test();
@@ -428,7 +428,7 @@ private slots:
               u"master:9000 is in safe mode"_s})
             QVERIFY2(texts.contains(text), qPrintable(text + u" in "_s + texts.join(u'|')));
         QCOMPARE(window.driver.reason(), u"1 connection failed, 1 warning (you can continue)"_s);
-        window.driver.shot(u"event-store-tested"_s);
+        window.driver.saveScreenshot(u"event-store-tested"_s);
     }
 
     void mysql_event_store_hides_the_test_button()
@@ -459,7 +459,7 @@ private slots:
         };
         QTRY_COMPARE(told(), QStringList{u"receiver1: resolves 1"_s});
         QCOMPARE(window.stepSummary(u"nodes"_s), u"7 nodes"_s); // the nodes may know it
-        window.driver.shot(u"nodes-tested"_s);
+        window.driver.saveScreenshot(u"nodes-tested"_s);
     }
 
     void results_are_scrolled_into_view()
@@ -478,7 +478,7 @@ private slots:
         window.test();
         const QWidget *results = window.driver.find(u"testConnectionResults"_s);
         QTRY_COMPARE(results->visibleRegion().boundingRect(), results->rect());
-        window.driver.shot(u"synchronizer-tested"_s);
+        window.driver.saveScreenshot(u"synchronizer-tested"_s);
     }
 };
 

@@ -89,10 +89,11 @@ private slots:
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"wizard"_s));
         sample.givePasswords();
         QTRY_VERIFY(sample.page()->isComplete());
-        sample.driver.shot(u"write-ready"_s);
+        sample.driver.saveScreenshot(u"write-ready"_s);
         QVERIFY(!sample.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
-        sample.driver.shot(u"write-done"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        sample.driver.saveScreenshot(u"write-done"_s);
         QVERIFY(sample.page()->validatePage());
 
         QFile secrets(sample.path(u"secrets.json"_s));
@@ -117,7 +118,8 @@ private slots:
         sample.driver.find<QCheckBox>(u"wholePacksCheck"_s)->click();
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
         const test::CliRun run = test::runVerb(
@@ -149,11 +151,11 @@ private slots:
         const auto *model = sample.driver.find<QTableView>(u"ansibleTable"_s)->model();
         const int last = model->rowCount() - 1;
         QTRY_VERIFY(model->index(last, DeployModel::FilesColumn).data().toInt() > 0);
-        sample.driver.shot(u"write-ansible-ready"_s);
+        sample.driver.saveScreenshot(u"write-ansible-ready"_s);
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Ansible files for 7 hosts created"_s,
-                                  test::kComputing);
-        sample.driver.shot(u"write-ansible-done"_s);
+                                  test::kBackgroundWorkTimeoutMs);
+        sample.driver.saveScreenshot(u"write-ansible-done"_s);
         const test::CliRun run =
             test::runVerb({u"ansible"_s, sample.plan, u"--out"_s, sample.path(u"cli"_s)});
         QVERIFY2(run.exitCode == 0, run.err.constData());
@@ -257,13 +259,14 @@ private slots:
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"The bundles were not created"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(sample.driver.find<QLabel>(u"writeDetail"_s)->text().contains(u"file/out"_s));
-        sample.driver.shot(u"write-failed"_s);
+        sample.driver.saveScreenshot(u"write-failed"_s);
         sample.driver.fill(u"writeFolderEdit"_s, sample.path(u"out"_s));
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+                                  test::kBackgroundWorkTimeoutMs);
     }
 
     void spinner_animates_while_a_bundle_is_packed()
@@ -309,7 +312,8 @@ private slots:
         sample.givePasswords();
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QUrl opened;
         sample.page()->setFolderOpener([&opened](const QUrl &url) { opened = url; });
         sample.driver.click(u"openFolderButton"_s);
@@ -333,12 +337,13 @@ private slots:
         sample.givePasswords();
         QTRY_VERIFY(sample.page()->isComplete());
         sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 bundles created"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         sample.driver.session().update(u"domain"_s,
                                        [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(),
                                   u"7 bundles and the cluster folder will be created"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         auto *table = sample.driver.find<QTableView>(u"bundlesTable"_s);
         QVERIFY(table->model()
                     ->index(0, DeployModel::StateColumn)

@@ -33,7 +33,7 @@ public:
     WizardWithHomes()
     {
         plan = test::samplePlanWithHomes(m_folder.path());
-        stock = test::treeOf(homes());
+        stock = test::snapshotTree(homes());
         QVERIFY_OK(driver.session().open(planFile()));
         driver.wizard().resize(1180, 800);
         QVERIFY(driver.wizard().goToStep(u"write"_s));
@@ -45,19 +45,21 @@ public:
         driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);
         driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
         // What is found in the homes makes the target read them again.
-        QTRY_VERIFY_WITH_TIMEOUT(!driver.session().packs().homes.isEmpty(), test::kComputing);
+        QTRY_VERIFY_WITH_TIMEOUT(!driver.session().packs().homes.isEmpty(),
+                                 test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
     }
     void write()
     {
         QVERIFY(!page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"Deployed to 7 nodes"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"Deployed to 7 nodes"_s,
+                                  test::kBackgroundWorkTimeoutMs);
     }
     void waitForRestoreButton(const QString &text)
     {
         const auto *button = driver.find<QPushButton>(u"restoreButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(button->text(), text, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(button->text(), text, test::kBackgroundWorkTimeoutMs);
         QTRY_VERIFY(button->isEnabled());
     }
     QString homes() const { return m_folder.filePath(u"homes"_s); }
@@ -75,7 +77,7 @@ public:
             .toString();
     }
     /// What a person who never wrote there would find different.
-    QString difference() const { return test::differenceOf(test::treeOf(homes()), stock); }
+    QString difference() const { return test::firstDifference(test::snapshotTree(homes()), stock); }
 
     /// As if the program had been killed before the last home was done.
     void interrupt()
@@ -106,10 +108,10 @@ private slots:
             sample.driver.find<QTableView>(u"homesTable"_s)->model());
         sample.givePasswords();
         QCOMPARE(sample.headline(), u"7 nodes will be changed"_s);
-        sample.driver.shot(u"write-homes-ready"_s);
+        sample.driver.saveScreenshot(u"write-homes-ready"_s);
         QCOMPARE(sample.difference(), QString());
         sample.write();
-        sample.driver.shot(u"write-homes-done"_s);
+        sample.driver.saveScreenshot(u"write-homes-done"_s);
         QVERIFY(sample.page()->validatePage());
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "mysql-pass");
         qputenv("DAS_SETUP_SVN_PASSWORD", "svn-pass");
@@ -124,7 +126,7 @@ private slots:
         WizardWithHomes sample;
         sample.givePasswords();
         sample.write();
-        const test::Tree first = test::treeOf(sample.homes());
+        const test::Tree first = test::snapshotTree(sample.homes());
         sample.driver.session().update(u"domain"_s,
                                        [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
@@ -133,7 +135,7 @@ private slots:
         sample.write();
         sample.driver.click(u"writeRemedyButton"_s);
         sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
-        sample.driver.shot(u"backups"_s);
+        sample.driver.saveScreenshot(u"backups"_s);
         QCOMPARE(sample.page()->status().summary.section(u',', 0, 0), u"7 nodes"_s);
 
         sample.driver.dialogs().yesAnswer = false;
@@ -145,14 +147,14 @@ private slots:
         for (const test::Tree &expected : {first, sample.stock}) {
             sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
             sample.driver.click(u"restoreButton"_s);
-            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kComputing);
+            QTRY_VERIFY_WITH_TIMEOUT(!sample.page()->holdsWindow(), test::kBackgroundWorkTimeoutMs);
             QVERIFY(sample.headline().startsWith(u"7 nodes restored"_s));
             QCOMPARE(test::differenceOf(test::treeOf(sample.homes()), expected), QString());
         }
         const auto *button = sample.driver.find<QPushButton>(u"restoreButton"_s);
         QTRY_COMPARE(button->text(), u"&Restore nodes..."_s);
         QVERIFY(!button->isEnabled());
-        sample.driver.shot(u"backups-done"_s);
+        sample.driver.saveScreenshot(u"backups-done"_s);
     }
 
     void next_leads_to_the_deploy_tab_and_restores_nothing()
@@ -163,7 +165,7 @@ private slots:
         auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
         tabs->setCurrentIndex(1);
         QVERIFY(sample.driver.wizard().goToStep(u"changes"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(sample.driver.isNextEnabled(), test::kComputing);
+        QTRY_VERIFY_WITH_TIMEOUT(sample.driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
         sample.driver.next();
         QCOMPARE(sample.driver.step(), u"write"_s);
         QCOMPARE(tabs->currentIndex(), 0);
@@ -195,7 +197,7 @@ private slots:
         sample.waitForRestoreButton(u"&Restore 6 nodes..."_s);
         sample.driver.click(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(sample.headline().startsWith(u"6 nodes restored"_s),
-                                 test::kComputing);
+                                 test::kBackgroundWorkTimeoutMs);
         QVERIFY(sample.difference().contains(u"receiver2"_s));
     }
 
@@ -211,13 +213,13 @@ private slots:
         sample.waitForRestoreButton(u"&Restore 7 nodes..."_s);
         QTRY_VERIFY2_WITH_TIMEOUT(
             sample.detail().contains(u"receiver1 has edited files: carbon.xml"_s),
-            qPrintable(sample.detail()), test::kComputing);
-        sample.driver.shot(u"backups-edited"_s);
+            qPrintable(sample.detail()), test::kBackgroundWorkTimeoutMs);
+        sample.driver.saveScreenshot(u"backups-edited"_s);
         sample.driver.click(u"writeRemedyButton"_s); // leaves it out
         sample.waitForRestoreButton(u"&Restore 6 nodes..."_s);
         sample.driver.click(u"restoreButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(sample.headline().startsWith(u"6 nodes restored"_s),
-                                 test::kComputing);
+                                 test::kBackgroundWorkTimeoutMs);
         QCOMPARE(readFile(carbon).value(), edited);
     }
 
@@ -228,7 +230,7 @@ private slots:
         sample.givePasswords();
         // Started after the homes were read.
         const test::StandInServer server(sample.home(u"analyzer1"_s));
-        sample.stock = test::treeOf(sample.homes());
+        sample.stock = test::snapshotTree(sample.homes());
         sample.driver.dialogs().yesAnswer = false;
         QVERIFY(!sample.page()->validatePage());
         QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"1 server is running"_s));
@@ -245,15 +247,16 @@ private slots:
         const QString carbon = sample.home(u"dashboard"_s) + u"/repository/conf/carbon.xml"_s;
         const QByteArray edited = readFile(carbon).value() + "<!-- by hand -->\n";
         QVERIFY_OK(writeFile(carbon, edited, kPublicFile));
-        sample.stock = test::treeOf(sample.homes());
+        sample.stock = test::snapshotTree(sample.homes());
         QVERIFY(!sample.page()->validatePage());
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"The deployment failed"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"The deployment failed"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY2(sample.detail().contains(carbon), qPrintable(sample.detail()));
         QCOMPARE(sample.difference(), QString());
-        sample.driver.shot(u"write-homes-failed"_s);
+        sample.driver.saveScreenshot(u"write-homes-failed"_s);
         sample.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         sample.write();
         QVERIFY(readFile(carbon).value().endsWith("<!-- by hand -->\n"));
     }
@@ -266,10 +269,10 @@ private slots:
                                        [](ClusterPlan &plan) { plan.nodes[0].home.clear(); });
         sample.givePasswords();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"5 nodes will be changed"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.stateOf(0), u"no installation folder in the plan"_s);
         QCOMPARE(sample.stateOf(6), u"not on this computer"_s);
-        sample.driver.shot(u"write-homes-elsewhere"_s);
+        sample.driver.saveScreenshot(u"write-homes-elsewhere"_s);
     }
 
     void home_of_another_version_blocks_the_deployment()
@@ -294,13 +297,13 @@ private slots:
         sample.driver.session().update(u"domain"_s,
                                        [](ClusterPlan &plan) { plan.cluster.domain = u"other"_s; });
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"An earlier deployment was interrupted"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(!sample.page()->isComplete());
-        sample.driver.shot(u"write-homes-interrupted"_s);
+        sample.driver.saveScreenshot(u"write-homes-interrupted"_s);
         sample.driver.click(u"writeRemedyButton"_s);
         QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will be changed"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.difference(), QString());
     }
 
@@ -318,7 +321,7 @@ private slots:
         restore.offerLeftBehind(sample.driver.dialogs());
         QVERIFY(sample.driver.dialogs().confirmations.value(0).contains(u"7 nodes"_s));
         QTRY_VERIFY(!restore.isRunning());
-        QTRY_COMPARE_WITH_TIMEOUT(sample.difference(), QString(), test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.difference(), QString(), test::kBackgroundWorkTimeoutMs);
         sample.driver.dialogs().shown.clear();
         restore.offerLeftBehind(sample.driver.dialogs());
         QVERIFY(sample.driver.dialogs().shown.isEmpty());
@@ -332,7 +335,8 @@ private slots:
         QVERIFY(!QSettings().contains(key));
         QVERIFY(!sample.page()->validatePage());
         QCOMPARE(QSettings().value(key).toStringList().size(), 7);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Deployed to 7 nodes"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Deployed to 7 nodes"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(!QSettings().contains(key));
     }
 

@@ -24,8 +24,8 @@ namespace {
 
 /// More than a text cursor has.
 constexpr int kVisible = 24;
-constexpr int kComputing = 60000; // ms
-constexpr int kFrame = 3;         ///< a focus frame may stand round its widget
+constexpr int kBackgroundWorkTimeoutMs = 60000; // ms
+constexpr int kFrame = 3;                       ///< a focus frame may stand round its widget
 
 /// With two database servers, each of which has a tab.
 ClusterPlan planWithTabs()
@@ -51,7 +51,7 @@ struct Driver : test::WizardDriver {
             wizard().goToStep(id);
             const PlanPage *page = wizard().page(id);
             QVERIFY(QTest::qWaitFor([page] { return page->status().state != StepState::Running; },
-                                    kComputing));
+                                    kBackgroundWorkTimeoutMs));
             look(id);
             for (QTabBar *tabs : wizard().page(id)->findChildren<QTabBar *>()) {
                 for (int tab = 1; tabs->isVisible() && tab < tabs->count(); ++tab) {

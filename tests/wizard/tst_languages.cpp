@@ -149,7 +149,7 @@ private slots:
             for (const QSize &size : {kUsual, kSmallScreen, wizard.minimumSize()}) {
                 wizard.resize(size);
                 QTest::qWait(0); // lets layouts settle
-                cut += describe(page, test::cutTextsOf(wizard));
+                cut += describe(page, test::truncatedTexts(wizard));
             }
         });
         report(cut);
@@ -169,7 +169,7 @@ private slots:
         }
         QString shared;
         walk.visit([&shared](SetupWizard &wizard, const QString &page) {
-            shared += describe(page, test::sharedShortcutsOf(wizard));
+            shared += describe(page, test::duplicateMnemonics(wizard));
         });
         report(shared);
     }

@@ -227,7 +227,7 @@ void TestNodesPage::paste_changes_nothing_until_it_is_accepted()
     QCOMPARE(plan(), before);
 
     QTest::keyClick(&table(), Qt::Key_V, Qt::ControlModifier);
-    m_driver->shot(u"nodes-paste"_s);
+    m_driver->saveScreenshot(u"nodes-paste"_s);
     QTest::keyClick(preview, Qt::Key_Return);
     QCOMPARE(plan().nodes.size(), 8);
     QCOMPARE(plan().nodes[6].ip, u"10.0.0.9"_s);
@@ -399,7 +399,7 @@ void TestNodesPage::issue_strip_leaves_room_for_the_table()
     });
     m_driver->wizard().resize(m_driver->wizard().minimumSize());
     QCoreApplication::processEvents();
-    m_driver->shot(u"nodes-findings"_s);
+    m_driver->saveScreenshot(u"nodes-findings"_s);
     const int row = table().verticalHeader()->defaultSectionSize();
     QVERIFY(strip->height() < 2 * row);
     QVERIFY2(table().viewport()->height() >= 6 * row,

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::kComputing;
+using test::kBackgroundWorkTimeoutMs;
 using test::WizardDriver;
 
 namespace {
@@ -84,15 +84,16 @@ private slots:
         WizardDriver driver(begun());
         driver.click(u"readClusterButton"_s);
         QVERIFY(!driver.find(u"readHomesButton"_s)->isEnabled());
-        driver.shot(u"start-read-cluster-empty"_s);
+        driver.saveScreenshot(u"start-read-cluster-empty"_s);
         for (const NodePlan &node : m_plan.nodes) {
             driver.dialogs().path = node.home;
             driver.click(u"addHomeButton"_s);
         }
         QCOMPARE(driver.find<QPushButton>(u"readHomesButton"_s)->text(), u"Import 7 nodes"_s);
-        driver.shot(u"start-read-cluster"_s);
+        driver.saveScreenshot(u"start-read-cluster"_s);
         driver.click(u"readHomesButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == tellable(m_plan), kComputing);
+        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == tellable(m_plan),
+                                 kBackgroundWorkTimeoutMs);
         QVERIFY(driver.session().isModified());
         QVERIFY(driver.session().filePath().isEmpty());
         QVERIFY(!driver.find(u"readClusterPopover"_s)->isVisible());
@@ -101,7 +102,7 @@ private slots:
         QCOMPARE(driver.step(), u"topology"_s);
         QVERIFY(driver.wizard().goToStep(u"start"_s));
         QVERIFY(driver.find(u"reading"_s)->isVisible());
-        driver.shot(u"start-cluster-was-read"_s);
+        driver.saveScreenshot(u"start-cluster-was-read"_s);
         driver.click(u"showReadingButton"_s);
         QVERIFY(driver.find(u"readingFindings"_s)->isVisible());
         const QAbstractItemModel *left =
@@ -141,7 +142,7 @@ private slots:
         auto *list = driver.find<IssuesView>(u"readingList"_s);
         QVERIFY_OK(writeFile(home + kAxis2, *before, kPublicFile));
 
-        driver.shot(u"start-reading-findings"_s);
+        driver.saveScreenshot(u"start-reading-findings"_s);
         const IssueRow first = list->rows().first();
         QVERIFY2(first.title.startsWith(u"analyzer2: the cluster domain"_s),
                  qPrintable(first.title));
@@ -170,8 +171,9 @@ private slots:
         drop(driver.find(u"homesList"_s)->parentWidget(), {m_folder.path()});
         driver.click(u"readHomesButton"_s);
         auto *state = driver.find<QLabel>(u"readStateLabel"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(state->text().contains(u"bin/version.txt"_s), kComputing);
-        driver.shot(u"start-read-cluster-failed"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(state->text().contains(u"bin/version.txt"_s),
+                                 kBackgroundWorkTimeoutMs);
+        driver.saveScreenshot(u"start-read-cluster-failed"_s);
         QVERIFY(driver.find(u"readClusterPopover"_s)->isVisible());
         QVERIFY(driver.find(u"readHomesButton"_s)->isEnabled());
         QCOMPARE(driver.session().plan(), before);
@@ -200,7 +202,8 @@ private slots:
         driver.click(u"readClusterButton"_s);
         drop(driver.find(u"homesList"_s)->parentWidget(), homesOf(m_plan));
         QTest::keyClick(driver.find(u"homesList"_s), Qt::Key_Return);
-        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == tellable(m_plan), kComputing);
+        QTRY_VERIFY_WITH_TIMEOUT(driver.session().plan() == tellable(m_plan),
+                                 kBackgroundWorkTimeoutMs);
         QTest::keyClick(driver.find(u"readingList"_s), Qt::Key_Escape);
         QCOMPARE(driver.step(), u"start"_s);
     }
@@ -213,7 +216,7 @@ private slots:
         driver.click(u"readClusterButton"_s);
         drop(driver.find(u"homesList"_s)->parentWidget(), homesOf(m_plan));
         driver.click(u"readHomesButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shown.size(), 1, kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(driver.dialogs().shown.size(), 1, kBackgroundWorkTimeoutMs);
         QCOMPARE(driver.session().plan(), before);
         QVERIFY(!driver.find(u"reading"_s)->isVisible());
     }
@@ -235,7 +238,7 @@ private slots:
         const auto row = std::ranges::find(list->rows(), u"nodes/5/port"_s, &IssueRow::planKey);
         QVERIFY(row != list->rows().end());
         list->setCurrentIndex(list->model()->index(int(row - list->rows().begin()), 0));
-        driver.shot(u"start-reading-fix"_s);
+        driver.saveScreenshot(u"start-reading-fix"_s);
         driver.click(u"readingFixButton"_s);
         QCOMPARE(driver.session().plan().nodes[5].port, 4001);
         QCOMPARE(list->rows().size(), count - 1);
@@ -262,8 +265,9 @@ private:
         driver.click(u"readClusterButton"_s);
         drop(driver.find(u"homesList"_s)->parentWidget(), homes);
         driver.click(u"readHomesButton"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            driver.wizard().findChild<QWidget *>(u"readingFindings"_s) != nullptr, kComputing);
+        QTRY_VERIFY_WITH_TIMEOUT(driver.wizard().findChild<QWidget *>(u"readingFindings"_s) !=
+                                     nullptr,
+                                 kBackgroundWorkTimeoutMs);
     }
 
     QTemporaryDir m_folder;

@@ -121,7 +121,8 @@ public:
     }
     void seeAll()
     {
-        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(headline(), u"7 nodes are ready"_s,
+                                  test::kBackgroundWorkTimeoutMs);
     }
     /// What the next run says: this of every node, and that.
     void say(const QString &everyNode, const QByteArray &more = {}) const
@@ -186,7 +187,7 @@ private slots:
         QThreadPool::globalInstance()->waitForDone();
         QVERIFY(!QFile::exists(window.path(u"connected"_s)));
         QCOMPARE(window.driver.reason(), u"Check the nodes to continue"_s);
-        window.driver.shot(u"rollout-not-checked"_s);
+        window.driver.saveScreenshot(u"rollout-not-checked"_s);
         window.driver.click(u"writeRemedyButton"_s);
         window.seeAll();
         QVERIFY(QFile::remove(window.path(u"connected"_s)));
@@ -209,21 +210,22 @@ private slots:
                  u"Debian 12, Java 8, 41 GB free"_s);
         QCOMPARE(sample.icon(6, RolloutModel::ReachedColumn), u"ok"_s);
         QCOMPARE(sample.icon(6, RolloutModel::ConfiguredColumn), u"todo"_s);
-        sample.driver.shot(u"rollout-ready"_s);
+        sample.driver.saveScreenshot(u"rollout-ready"_s);
 
         sample.givePasswords();
         sample.say(u"joined"_s);
         QVERIFY(!sample.page()->validatePage());
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes have joined the cluster"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.icon(0, RolloutModel::JoinedColumn), u"ok"_s);
         QCOMPARE(sample.cell(0, RolloutModel::TextColumn).data().toString(), u"started in 49 s"_s);
-        sample.driver.shot(u"rollout-done"_s);
+        sample.driver.saveScreenshot(u"rollout-done"_s);
         QVERIFY(sample.page()->validatePage());
 
         sample.say(u"back"_s);
         sample.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.driver.dialogs().shown.size(), 1);
         QVERIFY(!sample.page()->validatePage()); // it would deploy again
         QTRY_VERIFY(!sample.page()->blocksNavigation());
@@ -239,11 +241,12 @@ private slots:
                     sample.plan().nodes[i].ip.toUtf8() + " ssh-ed25519 a2V5\n";
         sample.see(u"keys"_s, keys);
         sample.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"2 unknown host keys"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"2 unknown host keys"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.cell(1, RolloutModel::TextColumn).data().toString(),
                  u"new key: SHA256:LHDhK3oGRvkiefQnx7OOczTY5Tic/xZ6HcMOc/gmtoM"_s);
         QVERIFY(!sample.page()->isComplete());
-        sample.driver.shot(u"rollout-new-hosts"_s);
+        sample.driver.saveScreenshot(u"rollout-new-hosts"_s);
         sample.driver.click(u"writeRemedyButton"_s);
         sample.seeAll();
         QVERIFY(sample.page()->isComplete());
@@ -262,17 +265,18 @@ private slots:
                    "\n");
         sample.driver.click(u"writeRemedyButton"_s);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"2 nodes cannot be reached"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(!sample.page()->isComplete());
         QCOMPARE(sample.cell(4, RolloutModel::TextColumn).data().toString(),
                  u"Permission denied."_s);
-        sample.driver.shot(u"rollout-not-reached"_s);
+        sample.driver.saveScreenshot(u"rollout-not-reached"_s);
         emit sample.driver.find<QTableView>(u"rolloutTable"_s)
             ->activated(sample.cell(4, RolloutModel::TextColumn));
         QVERIFY(sample.driver.dialogs().shown.last().contains(u"ssh-add"_s)); // what helps
         sample.see(u"check.yml"_s);
         sample.driver.click(u"writeAlternativeButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"5 nodes are ready"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"5 nodes are ready"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Deploy to 5 nodes"_s);
     }
 
@@ -288,8 +292,9 @@ private slots:
                        R"({"event": "failed", "host": "analyzer2", "said": "no Java"})"
                        "\n");
         sample.driver.click(u"writeRemedyButton"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"2 nodes have issues"_s, test::kComputing);
-        sample.driver.shot(u"rollout-not-ready"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"2 nodes have issues"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        sample.driver.saveScreenshot(u"rollout-not-ready"_s);
         emit sample.driver.find<QTableView>(u"rolloutTable"_s)
             ->activated(sample.cell(2, RolloutModel::NodeColumn));
         QCOMPARE(sample.driver.dialogs().shown.size(), 1);
@@ -297,7 +302,7 @@ private slots:
         sample.page()->validatePage();
         QCOMPARE(sample.driver.dialogs().shown.size(), 2);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes have joined the cluster"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
     }
 
     void deployed_plan_skips_the_runbook_and_offers_a_restore()
@@ -310,7 +315,7 @@ private slots:
         sample.sayWritten(u"joined"_s);
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes have joined the cluster"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(nextSteps().summary, u"Not needed"_s);
         QCOMPARE(nextSteps().state, StepState::NotNeeded);
 
@@ -323,11 +328,12 @@ private slots:
         auto *tabs = sample.driver.find<QTabBar>(u"writeTabs"_s);
         tabs->setCurrentIndex(1);
         QTRY_VERIFY(sample.driver.find(u"restoreButton"_s)->isEnabled());
-        sample.driver.shot(u"backups-rolled-out"_s);
+        sample.driver.saveScreenshot(u"backups-rolled-out"_s);
         sample.say(u"back"_s);
         sample.driver.click(u"restoreButton"_s);
         QCOMPARE(sample.driver.dialogs().confirmations, QStringList{u"Restore 7 nodes?"_s});
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes restored"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         tabs->setCurrentIndex(1);
         QTRY_COMPARE(sample.headline(), u"No deployment to undo"_s);
         QVERIFY(nextSteps().state != StepState::NotNeeded);
@@ -346,20 +352,20 @@ private slots:
                 "\n");
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"analyzer1: A port is in use"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY2(sample.detail().contains(u"2 nodes keep running"_s), qPrintable(sample.detail()));
         QCOMPARE(sample.icon(2, RolloutModel::StartedColumn), u"error"_s);
         QCOMPARE(sample.icon(3, RolloutModel::StartedColumn), u"todo"_s);
         QCOMPARE(sample.cell(6, RolloutModel::TextColumn).data().toString(),
                  u"waits for group 3"_s);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from analyzer1"_s);
-        sample.driver.shot(u"rollout-failed"_s);
+        sample.driver.saveScreenshot(u"rollout-failed"_s);
         sample.driver.wizard().resize(1024, 700);
-        sample.driver.shot(u"rollout-failed-1024x700"_s);
+        sample.driver.saveScreenshot(u"rollout-failed-1024x700"_s);
         sample.say(u"joined"_s);
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes have joined the cluster"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
     }
 
     void stop_leaves_started_nodes_running()
@@ -371,16 +377,16 @@ private slots:
         QVERIFY_OK(writeFile(sample.path(u"waits"_s), {}, kPublicFile));
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.icon(0, RolloutModel::JoinedColumn), u"ok"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(sample.page()->blocksNavigation());
         QTRY_VERIFY(sample.driver.find(u"stopWritingButton"_s)->isVisible());
-        sample.driver.shot(u"rollout-progress"_s);
+        sample.driver.saveScreenshot(u"rollout-progress"_s);
         QTest::mouseClick(sample.page()->findChild<QWidget *>(u"stopWritingButton"_s),
                           Qt::LeftButton);
         QCOMPARE(sample.driver.find<QLabel>(u"writeProgressHeadline"_s)->text(),
                  u"Stopping after the current step"_s);
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"Stopped: 1 node is running"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from receiver2"_s);
     }
 
@@ -423,14 +429,14 @@ private slots:
         QVERIFY_OK(writeFile(sample.path(u"survey"_s), found, kPublicFile));
         sample.page()->validatePage();
         QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"7 nodes will change, one after another"_s,
-                                  test::kComputing);
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Change 7 nodes"_s);
         QCOMPARE(sample.cell(0, RolloutModel::NodeColumn).data().toString(), u"dashboard"_s);
         QVERIFY(sample.cell(6, RolloutModel::TextColumn)
                     .data()
                     .toString()
                     .startsWith(u"restarts: password"_s));
-        sample.driver.shot(u"rollout-told"_s);
+        sample.driver.saveScreenshot(u"rollout-told"_s);
         QVERIFY_OK(writeFile(sample.path(u"events"_s),
                              milestone(u"dashboard"_s, u"joined"_s) +
                                  R"({"event": "failed", "host": "indexer2", "said": "no line"})"
@@ -438,11 +444,12 @@ private slots:
                                  milestone(u"indexer2"_s, u"joined"_s),
                              kPublicFile));
         sample.page()->validatePage();
-        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"indexer2: no line"_s, test::kComputing);
+        QTRY_COMPARE_WITH_TIMEOUT(sample.headline(), u"indexer2: no line"_s,
+                                  test::kBackgroundWorkTimeoutMs);
         QCOMPARE(sample.detail(),
                  u"It is running again with its previous files. The other nodes keep running."_s);
         QCOMPARE(sample.page()->buttonText(QWizard::NextButton), u"&Resume from indexer2"_s);
-        sample.driver.shot(u"rollout-changefailed"_s);
+        sample.driver.saveScreenshot(u"rollout-changefailed"_s);
     }
 
     void removing_a_node_needs_confirmation()

@@ -53,8 +53,8 @@ private:
 
 void TestScreenReader::initTestCase()
 {
-    if (const QString missing = test::ScreenReader::missingPart(); !missing.isEmpty())
-        DAS_SKIP_HERE(qPrintable(missing + u" is not installed"_s));
+    if (const QString missing = test::ScreenReader::missingDependency(); !missing.isEmpty())
+        DAS_SKIP_MISSING_DEPENDENCY(qPrintable(missing + u" is not installed"_s));
     QVERIFY(m_reader.start());
 }
 

@@ -516,7 +516,7 @@ private slots:
         const auto *list = driver.find<QWidget>(u"bList"_s);
         QCOMPARE(next->mapTo(&driver.wizard(), next->rect().topRight()).x(),
                  list->mapTo(&driver.wizard(), list->rect().topRight()).x());
-        driver.shot(u"setupwizard"_s);
+        driver.saveScreenshot(u"setupwizard"_s);
     }
 
     void creating_a_page_shows_no_stray_window()

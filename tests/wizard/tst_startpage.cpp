@@ -74,7 +74,7 @@ private slots:
         QVERIFY(driver.find<QRadioButton>(u"minimum-haRadio"_s)->isChecked());
         QVERIFY(!driver.find<QRadioButton>(u"fully-distributedRadio"_s)->isChecked());
         QVERIFY(!driver.find<QCheckBox>(u"sampleValuesCheck"_s)->isChecked());
-        driver.shot(u"start"_s);
+        driver.saveScreenshot(u"start"_s);
     }
 
     void choosing_a_card_starts_a_plan_with_that_pattern()

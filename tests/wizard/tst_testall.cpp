@@ -192,10 +192,10 @@ private slots:
         QCOMPARE(page.driver.reason(), u"4 connections failed, 1 warning (you can continue)"_s);
         QVERIFY(page.driver.isNextEnabled());
         QVERIFY(page.boxes().boxToolTip(u"service:svn"_s).contains("refuses"_L1));
-        page.driver.shot(u"topology-tested"_s);
+        page.driver.saveScreenshot(u"topology-tested"_s);
         page.driver.find<QTabBar>(u"topologyTabs"_s)->setCurrentIndex(1);
         QApplication::processEvents();
-        page.driver.shot(u"topology-tested-table"_s);
+        page.driver.saveScreenshot(u"topology-tested-table"_s);
     }
 
     void panel_shows_the_worst_report_and_its_hint()
@@ -207,7 +207,7 @@ private slots:
                  u"svn.example.com:80 refuses the connection"_s);
         QVERIFY(page.text(u"topologySelectionPorts"_s).startsWith("Start the server. "_L1));
         QApplication::processEvents();
-        page.driver.shot(u"topology-tested-selected"_s);
+        page.driver.saveScreenshot(u"topology-tested-selected"_s);
         page.boxes().selectBox(u"node:receiver2"_s);
         QCOMPARE(page.text(u"topologySelectionFinding"_s),
                  u"receiver2.example.com does not resolve"_s);

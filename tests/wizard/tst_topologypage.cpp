@@ -116,7 +116,7 @@ private slots:
         QVERIFY(page.text(u"topologySelectionPorts"_s)
                     .startsWith("Cluster 4000. HTTPS 9443, HTTP 9763. Thrift 7611, 7711. "_L1));
         QApplication::processEvents();
-        page.driver.shot(u"topology"_s);
+        page.driver.saveScreenshot(u"topology"_s);
 
         page.showTable();
         QTest::qWait(0);
@@ -126,7 +126,7 @@ private slots:
                  u"JDBC 3306, used by all nodes. 11 databases."_s);
         page.table->selectBox(u"node:analyzer2"_s);
         QVERIFY(!page.driver.find(u"topologySelectionFinding"_s)->isVisible());
-        page.driver.shot(u"topology-table"_s);
+        page.driver.saveScreenshot(u"topology-table"_s);
     }
 
     void long_status_text_does_not_shrink_the_tabs()
@@ -294,7 +294,7 @@ private slots:
         page.driver.wizard().resize(1024, 700);
         QApplication::processEvents();
         QVERIFY(page.view->zoom() < before);
-        page.driver.shot(u"topology-1024x700"_s);
+        page.driver.saveScreenshot(u"topology-1024x700"_s);
         const QPointF middle = page.view->sceneRect().center();
         page.driver.click(u"zoomInButton"_s);
         QVERIFY(!page.view->isFit());
@@ -434,7 +434,7 @@ private slots:
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY(file.readAll().startsWith(start));
         QVERIFY(page.driver.find(u"topologyExportButton"_s)->isEnabled());
-        page.driver.shot(u"topology-exported-"_s + suffix);
+        page.driver.saveScreenshot(u"topology-exported-"_s + suffix);
     }
 
     void failed_export_shows_the_error()

@@ -25,7 +25,7 @@ class TestTypedValues : public QObject {
 private slots:
     void seven_node_plan_needs_few_typed_values()
     {
-        test::Typist typist;
+        test::KeyboardUser typist;
         const Result<QString> pack = writeSamplePack(typist.person().path(u"packs"_s));
         QVERIFY_OK(pack);
         const ClusterPlan guide = samplePlan(Pattern::FullyDistributed, kSamplePackProduct);
@@ -37,8 +37,9 @@ private slots:
             return;
         test::WizardDriver &driver = typist.person().driver();
         QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(), qPrintable(driver.reason()),
-                                  test::kComputing);
-        QVERIFY2(typist.typed() <= kMaxTyped, qPrintable(QString::number(typist.typed())));
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY2(typist.enteredValueCount() <= kMaxTyped,
+                 qPrintable(QString::number(typist.enteredValueCount())));
 
         const ClusterPlan &plan = typist.person().plan();
         QCOMPARE(plan.product, kSamplePackProduct);

@@ -202,13 +202,13 @@ private slots:
         QCOMPARE(sample.cell(0, LogSaysColumn), sample.logOf(u"receiver1"_s));
         QCOMPARE(sample.issues(), QStringList());
         QVERIFY(!sample.driver.find(u"clusterAccess"_s)->isVisible());
-        sample.driver.shot(u"verify-not-started"_s);
+        sample.driver.saveScreenshot(u"verify-not-started"_s);
 
         Sample elsewhere(false);
         QTRY_COMPARE(elsewhere.headline(), u"No logs found"_s);
         QCOMPARE(elsewhere.summary(), u"No log chosen"_s);
         QCOMPARE(elsewhere.cell(0, LogStateColumn), u"no log chosen"_s);
-        elsewhere.driver.shot(u"verify-no-homes"_s);
+        elsewhere.driver.saveScreenshot(u"verify-no-homes"_s);
     }
 
     void plan_without_nodes_links_to_the_nodes_page()
@@ -241,7 +241,7 @@ private slots:
         const QStringList withoutLog = sample.issues().filter(u"no log"_s);
         QCOMPARE(withoutLog.size(), 1);
         QVERIFY(withoutLog.first().startsWith(u"receiver2, analyzer1"_s));
-        sample.driver.shot(u"verify-starting"_s);
+        sample.driver.saveScreenshot(u"verify-starting"_s);
         sample.table()->setFocus();
         QTRY_VERIFY(sample.table()->hasFocus());
         for (const NodePlan &node : sample.plan.nodes.mid(2))
@@ -262,7 +262,7 @@ private slots:
         QCOMPARE(sample.summary(), u"7 of 7 joined"_s);
         QCOMPARE(sample.issues(), QStringList());
         QVERIFY(!sample.driver.wizard().findChild<QWidget *>(u"causesView"_s)->isVisible());
-        sample.driver.shot(u"verify-joined"_s);
+        sample.driver.saveScreenshot(u"verify-joined"_s);
         QVERIFY(sample.driver.find(u"openConsoleButton"_s)->isVisible());
         sample.driver.click(u"copyPublishersButton"_s);
         QVERIFY(QGuiApplication::clipboard()->text().contains("{tcp://"_L1));
@@ -280,10 +280,10 @@ private slots:
         QCOMPARE(sample.page()->status().state, StepState::Error);
         QVERIFY(sample.page()->isComplete());
         QVERIFY(sample.issues().first().contains(u"Split brain"_s));
-        sample.driver.shot(u"verify-split"_s);
+        sample.driver.saveScreenshot(u"verify-split"_s);
         sample.driver.wizard().resize(1024, 700);
         QTest::qWait(0);
-        sample.driver.shot(u"verify-split-1024x700"_s);
+        sample.driver.saveScreenshot(u"verify-split-1024x700"_s);
     }
 
     void known_error_is_explained_without_the_password()
@@ -304,7 +304,7 @@ private slots:
         QVERIFY2(issue.contains(sample.logOf(u"indexer1"_s) + u':'), qPrintable(issue));
         QVERIFY2(issue.contains(u"the first of 3"_s), qPrintable(issue));
         QVERIFY2(!issue.contains(u"s3cret"_s), qPrintable(issue));
-        sample.driver.shot(u"verify-known-error"_s);
+        sample.driver.saveScreenshot(u"verify-known-error"_s);
         sample.driver.click(u"copyReportButton"_s);
         QVERIFY(!QGuiApplication::clipboard()->text().contains(u"s3cret"_s));
         QVERIFY(sample.page()->goToNextItem(true));
@@ -458,7 +458,7 @@ private slots:
             if (!wasTold && sample.headline() == u"Reading the log of receiver2"_s &&
                 sample.driver.find<QProgressBar>(u"verifyProgressBar"_s)->isVisible()) {
                 wasTold = true;
-                sample.driver.shot(u"verify-reading"_s);
+                sample.driver.saveScreenshot(u"verify-reading"_s);
             }
         });
         timer.start(1ms);

@@ -19,8 +19,8 @@ using namespace Qt::StringLiterals;
 namespace das {
 
 using test::filesIn;
-using test::kComputing;
-using test::Person;
+using test::kBackgroundWorkTimeoutMs;
+using test::SimulatedUser;
 
 namespace {
 
@@ -52,17 +52,17 @@ private:
     void enterCluster();
     void review();
     void writeBundles();
-    void goOnTo(const QString &step);
+    void continueTo(const QString &step);
     void lookForPasswords();
 
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
     ClusterPlan m_sample; ///< what `das-setup sample` wrote, with the place of its pack
 };
 
 void WholeWayTest::initTestCase()
 {
-    m_person =
-        std::make_unique<Person>(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
+    m_person = std::make_unique<SimulatedUser>(
+        startPlan(Pattern::FullyDistributed, false, defaultProductId()));
     const QString folder = m_person->path(u"sample"_s);
     QCOMPARE(test::runVerb({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
     const Result<QByteArray> bytes = readFile(folder + u"/sample.dasplan"_s);
@@ -136,7 +136,7 @@ void WholeWayTest::going_back_and_forward_keeps_every_input()
     }
     QCOMPARE(m_person->driver().step(), u"start"_s);
     for (qsizetype i = 1; i < ids.size(); ++i) {
-        goOnTo(ids[i]);
+        continueTo(ids[i]);
         if (QTest::currentTestFailed())
             return;
         QCOMPARE(m_person->plan(), m_sample);
@@ -157,7 +157,7 @@ void WholeWayTest::choosePattern()
 void WholeWayTest::choosePack()
 {
     m_person->fill(u"sourceEdit"_s, m_sample.source);
-    goOnTo(u"databases"_s);
+    continueTo(u"databases"_s);
 }
 
 void WholeWayTest::enterDatabases()
@@ -177,7 +177,7 @@ void WholeWayTest::enterDatabases()
     QTRY_VERIFY(places->view()->isVisible());
     QTest::keyClick(places->view(), Qt::Key_Home);
     QTest::keyClick(places->view(), Qt::Key_Return);
-    goOnTo(u"event-store"_s);
+    continueTo(u"event-store"_s);
 }
 
 void WholeWayTest::enterEventStore()
@@ -196,7 +196,7 @@ void WholeWayTest::enterEventStore()
         m_person->press(Qt::Key_Return);
     }
     QCOMPARE(m_person->plan().hosts, m_sample.hosts);
-    goOnTo(u"nodes"_s);
+    continueTo(u"nodes"_s);
 }
 
 void WholeWayTest::enterNodes()
@@ -220,7 +220,7 @@ void WholeWayTest::enterNodes()
         m_person->press(Qt::Key_Return);
     }
     QCOMPARE(m_person->plan().nodes, m_sample.nodes);
-    goOnTo(u"deployment-synchronizer"_s);
+    continueTo(u"deployment-synchronizer"_s);
 }
 
 void WholeWayTest::enterSynchronizer()
@@ -239,35 +239,36 @@ void WholeWayTest::enterCluster()
     m_person->fill(u"sparkMasterCountEdit"_s, QString::number(m_sample.spark.masterCount));
     m_person->fill(u"sparkSymbolicLinkEdit"_s, m_sample.spark.symbolicLink);
     QVERIFY(m_person->driver().wizard().goToStep(u"deployment-synchronizer"_s));
-    goOnTo(u"topology"_s);
+    continueTo(u"topology"_s);
 }
 
 void WholeWayTest::review()
 {
     QVERIFY(m_person->driver().find(u"topologyView"_s)->isVisible());
-    goOnTo(u"changes"_s);
+    continueTo(u"changes"_s);
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
-    QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready, kComputing);
+    QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
+                              kBackgroundWorkTimeoutMs);
     QVERIFY(changes.missingPasswords().isEmpty());
     QCOMPARE(changes.preview().nodes.size(), m_sample.nodes.size());
-    goOnTo(u"write"_s);
+    continueTo(u"write"_s);
 }
 
 void WholeWayTest::writeBundles()
 {
     m_person->fill(u"writeFolderEdit"_s, m_person->path(u"wizard"_s));
     QTRY_VERIFY2_WITH_TIMEOUT(m_person->driver().isNextEnabled(),
-                              qPrintable(m_person->driver().reason()), kComputing);
+                              qPrintable(m_person->driver().reason()), kBackgroundWorkTimeoutMs);
     m_person->click(u"nextButton"_s); // "Create 7 bundles"
     QTRY_COMPARE_WITH_TIMEOUT(m_person->driver().find<QLabel>(u"writeHeadline"_s)->text(),
-                              u"7 bundles created"_s, kComputing);
-    goOnTo(u"next-steps"_s);
-    goOnTo(u"verify"_s);
+                              u"7 bundles created"_s, kBackgroundWorkTimeoutMs);
+    continueTo(u"next-steps"_s);
+    continueTo(u"verify"_s);
 }
 
-void WholeWayTest::goOnTo(const QString &step)
+void WholeWayTest::continueTo(const QString &step)
 {
-    m_person->goOnTo(step);
+    m_person->continueTo(step);
     lookForPasswords();
 }
 

@@ -51,7 +51,7 @@ struct StripWindow {
         isActive = QTest::qWaitForWindowActive(&window);
     }
 
-    void shot(const QString &name)
+    void saveScreenshot(const QString &name)
     {
         QDir().mkpath(u"screenshots"_s);
         window.grab().save(u"screenshots/"_s + name + u".png"_s);
@@ -154,12 +154,12 @@ private slots:
         auto *more = under.strip->findChild<QPushButton *>(u"moreFindingsButton"_s);
         QVERIFY(more != nullptr);
         const int height = under.strip->height();
-        under.shot(u"strip"_s);
+        under.saveScreenshot(u"strip"_s);
         QTest::mouseClick(more, Qt::LeftButton);
         QTRY_VERIFY(under.strip->findChild<QPushButton *>(u"moreFindingsButton"_s) == nullptr);
         QApplication::processEvents();
         QVERIFY(std::abs(under.strip->height() - height) <= 1);
-        under.shot(u"strip-all"_s);
+        under.saveScreenshot(u"strip-all"_s);
     }
 
     void narrow_strip_takes_the_height_of_its_rows()

@@ -29,8 +29,8 @@ using namespace Qt::StringLiterals;
 
 namespace das {
 
-using test::kComputing;
-using test::Person;
+using test::kBackgroundWorkTimeoutMs;
+using test::SimulatedUser;
 
 namespace {
 
@@ -145,7 +145,7 @@ private:
     QStringList checkFiles() const;
 
     QTemporaryDir m_root;
-    std::unique_ptr<Person> m_person;
+    std::unique_ptr<SimulatedUser> m_person;
 };
 
 void TestWindowLeaks::initTestCase()
@@ -162,7 +162,7 @@ void TestWindowLeaks::initTestCase()
     ClusterPlan plan = test::samplePlanWithHomes(m_root.filePath(u"cluster"_s));
     plan.source = m_root.filePath(u"sample/"_s) +
                   QDir(m_root.filePath(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
-    m_person = std::make_unique<Person>(plan);
+    m_person = std::make_unique<SimulatedUser>(plan);
     for (const QString &step : m_person->driver().wizard().stepIds())
         m_person->driver().session().markVisited(step);
     goTo(u"databases"_s);
@@ -173,7 +173,8 @@ void TestWindowLeaks::initTestCase()
              Secrets{{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}));
     const PlannedChanges &changes = PlannedChanges::of(m_person->driver().session());
     goTo(u"changes"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready, kComputing);
+    QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
+                              kBackgroundWorkTimeoutMs);
     QVERIFY(logged.size() > 0);
 }
 
@@ -338,10 +339,10 @@ void TestWindowLeaks::no_deployment_target_leaks_a_password()
         QTest::keyClick(edit, Qt::Key_Tab);
     }
     QTRY_VERIFY2_WITH_TIMEOUT(m_person->driver().isNextEnabled(),
-                              qPrintable(m_person->driver().reason()), kComputing);
+                              qPrintable(m_person->driver().reason()), kBackgroundWorkTimeoutMs);
     m_person->click(u"nextButton"_s);
     const auto *page = m_person->driver().wizard().page(u"write"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kComputing);
+    QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kBackgroundWorkTimeoutMs);
     QTest::qWait(500);
     checkWindows();
     copyAll();
@@ -374,7 +375,7 @@ QStringList TestWindowLeaks::checkFiles() const
     for (const QString &folder :
          {m_root.path(), m_person->path(u"."_s), m_person->driver().files().path(u"."_s)}) {
         for (const test::SecretFile &file : test::filesWithSecret(folder, kForms)) {
-            const bool isClosed = (file.mode & 0077) == 0 || file.isFenced;
+            const bool isClosed = (file.mode & 0077) == 0 || file.isInPrivateFolder;
             if (!isClosed || !place.match(file.path).hasMatch())
                 QTest::qFail(qPrintable(file.path), __FILE__, __LINE__);
             found.append(file.path);
