@@ -17,7 +17,7 @@ enum Column : quint8 { IconColumn, TitleColumn, TextColumn, FixColumn, DurationC
 constexpr int kGridLinesPerResult =
     2; ///< Each result takes one grid line for its text and one for its hint.
 
-QString accessibleRowText(const ConnectionRow &row)
+QString accessibleResultText(const ConnectionRow &row)
 {
     return ConnectionResults::tr("%1, %2: %3", "title, word, what was found")
         .arg(row.title, row.statusText, row.text);
@@ -99,7 +99,7 @@ void ConnectionResults::showRow(const RowWidgets &widgets, const ConnectionRow &
     widgets.title->setText(row.title);
     widgets.text->setText(row.text);
     widgets.text->setToolTip(row.toolTip);
-    widgets.text->setAccessibleName(accessibleRowText(row));
+    widgets.text->setAccessibleName(accessibleResultText(row));
     widgets.text->setAccessibleDescription(row.hint);
     widgets.hint->setText(row.hint);
     widgets.hint->setVisible(!row.hint.isEmpty());
