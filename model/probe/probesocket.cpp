@@ -225,7 +225,7 @@ ProbeFault ProbeSocket::fault(const QString &protocol) const
     return {Text::tr("%1: %2").arg(target, m_errorText), Text::tr("Check host and port")};
 }
 
-QString protocolOf(const QByteArray &bytes, const ProbeRun &run)
+QString describeUnexpectedResponse(const QByteArray &bytes, const ProbeRun &run)
 {
     static const QMap<QByteArray, QString> protocolByPrefix{{"HTTP/", u"HTTP"_s},
                                                             {"SSH-", u"SSH"_s},

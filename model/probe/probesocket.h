@@ -82,6 +82,6 @@ private:
 
 /// Describes an unexpected response for an error message. Names the protocol if it is HTTP, TLS,
 /// SSH or Subversion, and otherwise quotes the start of `bytes` if it is printable.
-QString protocolOf(const QByteArray &bytes, const ProbeRun &run);
+QString describeUnexpectedResponse(const QByteArray &bytes, const ProbeRun &run);
 
 } // namespace das

@@ -80,7 +80,7 @@ QString versionIn(const QList<ProbeReport> &reports)
 
 /// Applies a report to a diagram element if it is worse than the element's current mark. A passed
 /// Hosts test is ignored, because a resolvable name does not prove a connection.
-void fold(ElementState &element, const ProbeReport &worst)
+void applyReport(ElementState &element, const ProbeReport &worst)
 {
     const Mark mark = toDiagramMark(worst.status);
     if (worst.probe == "hosts"_L1 && mark <= Mark::Passed)
@@ -90,26 +90,27 @@ void fold(ElementState &element, const ProbeReport &worst)
     element.mark = std::max(element.mark, mark);
 }
 
-/// A quorum holds while most of its members do: then the service only deserves a look.
-void foldQuorum(TopologyState &state, const QList<TestedTarget> &members)
+/// Applies the ZooKeeper reports to the HBase box. A failed server is only a warning there while a
+/// majority of the quorum works.
+void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &members)
 {
     const auto isDown = [](const TestedTarget &member) {
         return worstStatus(member.reports) == ProbeStatus::Failed;
     };
-    const auto down = std::ranges::count_if(members, isDown);
+    const auto failedCount = std::ranges::count_if(members, isDown);
     ElementState &hbase = state.elements[kHBaseBox];
     for (const TestedTarget &member : members) {
         ProbeReport worst = *worstReport(member.reports);
-        // That its quorum answers does not prove HBase.
+        // A working ZooKeeper server does not prove that HBase works.
         if (worst.status == ProbeStatus::Passed || worst.status == ProbeStatus::Skipped)
             continue;
-        if (worst.status == ProbeStatus::Failed && 2 * down < members.size())
+        if (worst.status == ProbeStatus::Failed && 2 * failedCount < members.size())
             worst.status = ProbeStatus::Warned;
-        fold(hbase, worst);
+        applyReport(hbase, worst);
     }
-    const bool isGone =
+    const bool areAllUnreachable =
         !members.isEmpty() && std::ranges::all_of(members, isUnreachable, &TestedTarget::reports);
-    hbase.reachable = hbase.reachable && !isGone;
+    hbase.reachable = hbase.reachable && !areAllUnreachable;
 }
 
 /// Returns the ID of the diagram element that `report` concerns. `nodeIds` must be
@@ -158,8 +159,9 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
         if (id.isEmpty())
             continue;
         ElementState &element = state.elements[id];
-        fold(element, worst);
-        if (target.probe == "hosts"_L1) // says nothing about the service of a name
+        applyReport(element, worst);
+        // The Hosts test only resolves a name, and does not contact the service.
+        if (target.probe == "hosts"_L1)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
@@ -171,7 +173,7 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
         if (target.probe == "zookeeper"_L1)
             members.append(target);
     }
-    foldQuorum(state, members);
+    applyQuorumReports(state, members);
     return state;
 }
 

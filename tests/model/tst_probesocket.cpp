@@ -125,7 +125,7 @@ private slots:
         ProbeTask task;
         task.secrets = {u"s3cret"_s};
         const ProbeRun run(task, 1s, [](const ProbeReport &) {});
-        QTEST(protocolOf(bytes, run), "expected");
+        QTEST(describeUnexpectedResponse(bytes, run), "expected");
     }
 };
 

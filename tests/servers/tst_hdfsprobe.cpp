@@ -178,9 +178,9 @@ private slots:
         const QByteArray page = "HTTP/1.1 200 OK\r\n\r\n{\"beans\": [{\"LiveNodes\": "
                                 "\"{\\\"dn1\\\": {\\\"xferaddr\\\": "
                                 "\\\"192.0.2.7:50010\\\"}, \\\"dn2\\\": {}}\"}]}";
-        QCOMPARE(dataNodesIn(page), QStringList{u"192.0.2.7:50010"_s});
+        QCOMPARE(parseLiveDataNodes(page), QStringList{u"192.0.2.7:50010"_s});
         for (qsizetype size = 0; size < page.size() - 2; ++size)
-            QCOMPARE(dataNodesIn(page.first(size)), QStringList());
+            QCOMPARE(parseLiveDataNodes(page.first(size)), QStringList());
     }
 
     void name_without_a_port_hints_at_an_ha_nameservice()

@@ -1,5 +1,9 @@
 #pragma once
 
+/// \file
+/// Encodes and decodes the RPC messages of Hadoop and HBase, so that the HDFS and HBase connection
+/// tests need no Java client.
+
 #include "support/result.h"
 
 #include <QByteArray>
@@ -62,9 +66,9 @@ Result<HadoopReply> parseHadoopReply(const QByteArray &frame);
 
 /// The bytes that a server older than Hadoop 2.1 sends instead of a frame size when it rejects the
 /// client's IPC version.
-inline constexpr QByteArrayView kOldHadoopMark("\xff\xff\xff\xff", 4);
+inline constexpr QByteArrayView kOldHadoopErrorPrefix("\xff\xff\xff\xff", 4);
 /// The end of the version error message of a server older than Hadoop 2.1.
-inline constexpr QByteArrayView kOldHadoopEnd("client version 9");
+inline constexpr QByteArrayView kOldHadoopErrorSuffix("client version 9");
 /// Returns the IPC version in the version error message of an old Hadoop server, or 0 if `bytes`
 /// contain no such message.
 int oldHadoopVersion(const QByteArray &bytes);

@@ -46,7 +46,7 @@ ProbeFault pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
     const Result<QString> exception = parseHBaseResponse(frame);
     if (!exception)
         return {Text::tr("%1 is not an HBase server: %2")
-                    .arg(name, protocolOf(lengthPrefix + frame, run)),
+                    .arg(name, describeUnexpectedResponse(lengthPrefix + frame, run)),
                 Text::tr("Check the HBase logs")};
     if (exception->isEmpty())
         return {};

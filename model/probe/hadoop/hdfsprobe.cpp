@@ -78,7 +78,7 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
 ProbeFault refineConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
                                  const HdfsTarget &target)
 {
-    if (nameNode.isUnknown() && !target.hasExplicitPort)
+    if (nameNode.isHostUnresolved() && !target.hasExplicitPort)
         return {fault.summary,
                 Text::tr("For an HA nameservice, enter the active NameNode as host:port. "
                          "DAS does not follow a failover")};
@@ -266,7 +266,7 @@ QStringList fetchDataNodes(ProbeRun &run, const HdfsTarget &target)
         QByteArray page;
         while (page.size() < kMaxPageLength && socket.failure() == SocketFailure::None)
             page += socket.readSome(kMaxPageLength);
-        if (const QStringList dataNodes = dataNodesIn(page); !dataNodes.isEmpty())
+        if (const QStringList dataNodes = parseLiveDataNodes(page); !dataNodes.isEmpty())
             return dataNodes;
     }
     return {};

@@ -19,12 +19,12 @@ constexpr int kMaxFrames = 4;
 
 } // namespace
 
-QStringList dataNodesIn(const QByteArray &page)
+QStringList parseLiveDataNodes(const QByteArray &page)
 {
     const qsizetype body = page.indexOf("\r\n\r\n");
     const QJsonValue bean =
         QJsonDocument::fromJson(page.sliced(std::max<qsizetype>(0, body)))[u"beans"_s][0];
-    // A document in the text of another.
+    // The value of LiveNodes is a string that itself contains a JSON document.
     const QJsonObject nodes =
         QJsonDocument::fromJson(bean[u"LiveNodes"_s].toString().toUtf8()).object();
     QStringList addresses;
@@ -52,58 +52,60 @@ NameNode::NameNode(ProbeRun &run, const QString &host, int port)
 
 ProbeResult<HadoopReply> NameNode::call(const HadoopMethod &method, const QByteArray &request)
 {
-    const int callId = m_calls++;
+    const int callId = m_nextCallId++;
     QByteArray bytes = hadoopCall(callId, method, request);
     if (callId == 0) {
         if (!m_socket.connectToHost())
-            return noReply();
+            return socketError();
         bytes.prepend(hadoopGreeting(user(), method.protocol));
     }
     if (m_socket.failure() != SocketFailure::None || !m_socket.write(bytes))
-        return noReply();
+        return socketError();
     return readReply(callId);
 }
 
 ProbeResult<HadoopReply> NameNode::readReply(int callId)
 {
     for (int i = 0; i < kMaxFrames; ++i) {
-        const QByteArray head = m_socket.read(4);
+        const QByteArray lengthPrefix = m_socket.read(4);
         if (m_socket.failure() != SocketFailure::None)
-            return noReply();
-        if (head == kOldHadoopMark)
-            return wrongVersion(m_socket.readUntil(kOldHadoopEnd.toByteArray(), 300));
-        const Result<qsizetype> size = hadoopFrameSize(head);
+            return socketError();
+        if (lengthPrefix == kOldHadoopErrorPrefix)
+            return oldVersionError(m_socket.readUntil(kOldHadoopErrorSuffix.toByteArray(), 300));
+        const Result<qsizetype> size = hadoopFrameSize(lengthPrefix);
         if (!size) {
-            const QByteArray said = head + m_socket.readUntil("\n", 60);
-            return m_socket.failure() == SocketFailure::Slow ? noReply() : foreign(said);
+            const QByteArray response = lengthPrefix + m_socket.readUntil("\n", 60);
+            return m_socket.failure() == SocketFailure::Slow ? socketError()
+                                                             : notNameNodeError(response);
         }
         const QByteArray frame = m_socket.read(*size);
         if (m_socket.failure() != SocketFailure::None)
-            return noReply();
+            return socketError();
         const Result<HadoopReply> reply = parseHadoopReply(frame);
         if (!reply)
-            return foreign(frame);
+            return notNameNodeError(frame);
         if (reply->errorDetail != 0 || reply->callId == callId)
             return *reply;
     }
-    return foreign({});
+    return notNameNodeError({});
 }
 
-ProbeResult<HadoopReply> NameNode::foreign(const QByteArray &said)
+ProbeResult<HadoopReply> NameNode::notNameNodeError(const QByteArray &response)
 {
-    const bool isHBase = said.contains("HEADER=HBas");
+    const bool isHBase = response.contains("HEADER=HBas");
     return tl::unexpected(ProbeFault{
         Text::tr("%1 is not a NameNode: %2")
-            .arg(m_target, isHBase ? Text::tr("it is an HBase server") : protocolOf(said, m_run)),
+            .arg(m_target, isHBase ? Text::tr("it is an HBase server")
+                                   : describeUnexpectedResponse(response, m_run)),
         Text::tr("Check the port. It is in fs.defaultFS of the NameNode's core-site.xml, "
                  "usually 8020 or 9000, not the web port")});
 }
 
-ProbeResult<HadoopReply> NameNode::wrongVersion(const QByteArray &said)
+ProbeResult<HadoopReply> NameNode::oldVersionError(const QByteArray &response)
 {
-    const int version = oldHadoopVersion(said);
+    const int version = oldHadoopVersion(response);
     if (version == 0)
-        return foreign(kOldHadoopMark.toByteArray() + said);
+        return notNameNodeError(kOldHadoopErrorPrefix.toByteArray() + response);
     return tl::unexpected(
         ProbeFault{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
                        .arg(m_target)

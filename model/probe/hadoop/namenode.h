@@ -7,7 +7,7 @@ namespace das {
 
 /// Returns the addresses ("host:port") of the live DataNodes in `page`, the HTTP response for /jmx
 /// from a NameNode's web server. Returns an empty list if the page does not list them.
-QStringList dataNodesIn(const QByteArray &page);
+QStringList parseLiveDataNodes(const QByteArray &page);
 
 /// A client for the RPC port of an HDFS NameNode. It connects on the first call.
 class NameNode {
@@ -21,23 +21,23 @@ public:
     /// else the user who runs this program.
     static QString user();
     /// Returns whether the host name could not be resolved.
-    bool isUnknown() const { return m_socket.failure() == SocketFailure::NoAddress; }
+    bool isHostUnresolved() const { return m_socket.failure() == SocketFailure::NoAddress; }
     /// Returns whether the server accepted the connection but sent nothing.
     bool isSilent() const { return m_socket.failure() == SocketFailure::Silent; }
 
 private:
     ProbeResult<HadoopReply> readReply(int callId);
-    ProbeResult<HadoopReply> noReply() const
+    ProbeResult<HadoopReply> socketError() const
     {
         return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
     }
-    ProbeResult<HadoopReply> foreign(const QByteArray &said);
-    ProbeResult<HadoopReply> wrongVersion(const QByteArray &said);
+    ProbeResult<HadoopReply> notNameNodeError(const QByteArray &response);
+    ProbeResult<HadoopReply> oldVersionError(const QByteArray &response);
 
     ProbeRun &m_run;
     ProbeSocket m_socket;
     QString m_target;
-    int m_calls = 0;
+    int m_nextCallId = 0;
 };
 
 } // namespace das

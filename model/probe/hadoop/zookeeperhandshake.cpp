@@ -133,9 +133,10 @@ ProbeResult<QString> readZooKeeperGreeting(ProbeRun &run, const QString &host, i
          (socket.failure() == SocketFailure::Closed && firstBytes.size() > 4));
     const QString target = hostPort(host, port);
     if (isOtherProtocol)
-        return tl::unexpected(ProbeFault{
-            Text::tr("%1 is not a ZooKeeper server: %2").arg(target, protocolOf(firstBytes, run)),
-            Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
+        return tl::unexpected(
+            ProbeFault{Text::tr("%1 is not a ZooKeeper server: %2")
+                           .arg(target, describeUnexpectedResponse(firstBytes, run)),
+                       Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
         return tl::unexpected(ProbeFault{
             Text::tr("The ZooKeeper server %1 has no quorum, or is still starting").arg(target),

@@ -87,12 +87,13 @@ Result<> ZooKeeperSession::open(const QString &address, int port)
 }
 
 Result<std::optional<ZooKeeperAnswer>>
-ZooKeeperSession::answerTo(const QString &path, const std::function<int(const void *context)> &ask)
+ZooKeeperSession::awaitResponse(const QString &path,
+                                const std::function<int(const void *context)> &sendRequest)
 {
     auto *promise = new AnswerPromise;
     auto future = promise->get_future();
-    if (const int refused = ask(promise); refused != ZOK)
-        deliver(promise, {.code = refused});
+    if (const int sendError = sendRequest(promise); sendError != ZOK)
+        deliver(promise, {.code = sendError});
     if (!m_run.waitUntil([&future](int ms) {
             return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
         })) {
@@ -114,7 +115,7 @@ ZooKeeperSession::answerTo(const QString &path, const std::function<int(const vo
 
 Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
 {
-    const auto answer = answerTo(path, [&](const void *context) {
+    const auto answer = awaitResponse(path, [&](const void *context) {
         return zoo_aget(m_handle, path.toUtf8().constData(), 0, dataArrived, context);
     });
     return answer.map(
@@ -123,7 +124,7 @@ Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
 
 Result<std::optional<QStringList>> ZooKeeperSession::children(const QString &path)
 {
-    const auto answer = answerTo(path, [&](const void *context) {
+    const auto answer = awaitResponse(path, [&](const void *context) {
         return zoo_aget_children(m_handle, path.toUtf8().constData(), 0, namesArrived, context);
     });
     return answer.map(

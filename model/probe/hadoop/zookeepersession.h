@@ -16,7 +16,8 @@ namespace das {
 
 struct ZooKeeperAnswer;
 
-/// A session with one ZooKeeper server, on libzookeeper; keeps to the budget of its run.
+/// A libzookeeper session with one server, whose calls end when the time budget of the ProbeRun
+/// expires.
 class ZooKeeperSession {
 public:
     explicit ZooKeeperSession(ProbeRun &run) : m_run(run) {}
@@ -36,9 +37,10 @@ public:
     bool isForbidden() const { return m_isForbidden; }
 
 private:
-    /// Waits for the answer to what `ask` starts with the context that it is given.
+    /// Calls `sendRequest` with a callback context and waits for the response. Returns std::nullopt
+    /// if the znode does not exist, and fails on a timeout or any other error.
     Result<std::optional<ZooKeeperAnswer>>
-    answerTo(const QString &path, const std::function<int(const void *context)> &ask);
+    awaitResponse(const QString &path, const std::function<int(const void *context)> &sendRequest);
 
     ProbeRun &m_run;
     std::shared_ptr<QSemaphore> m_connected = std::make_shared<QSemaphore>();

@@ -24,14 +24,14 @@ namespace das {
 namespace {
 
 /// A host name that occurs in the plan.
-struct PlanName {
+struct PlannedHostName {
     QString name;
     /// The key of the first plan setting that contains the name.
     QString planKey;
     /// The IP address that the plan assigns to the name. Empty if it assigns none.
     QString plannedAddress;
 
-    bool operator==(const PlanName &) const = default;
+    bool operator==(const PlannedHostName &) const = default;
 };
 
 /// The result of looking up a host name with this computer's resolver.
@@ -41,7 +41,7 @@ struct ResolvedName {
     /// The reason why the name does not resolve.
     QString errorText = {};
     /// False if the name server did not respond in time.
-    bool isAnswered = true;
+    bool hasResolverResponded = true;
     /// The reverse DNS name of the first address. Empty if there is none.
     QString reverseName;
 };
@@ -57,7 +57,7 @@ bool isLoopbackOnly(const ResolvedName &resolved)
     return !resolved.addresses.isEmpty() && std::ranges::all_of(resolved.addresses, isLoopback);
 }
 
-bool resolvesToPlannedAddress(const PlanName &name, const ResolvedName &resolved)
+bool resolvesToPlannedAddress(const PlannedHostName &name, const ResolvedName &resolved)
 {
     return std::ranges::any_of(resolved.addresses, [&name](const QString &address) {
         return QHostAddress(address) == QHostAddress(name.plannedAddress);
@@ -66,17 +66,18 @@ bool resolvesToPlannedAddress(const PlanName &name, const ResolvedName &resolved
 
 /// Returns whether the name resolves to a loopback address although the plan assigns another
 /// address. checkLoopback() reports this case.
-bool isLoopbackClash(const PlanName &name, const ResolvedName &resolved)
+bool isLoopbackClash(const PlannedHostName &name, const ResolvedName &resolved)
 {
     return !name.plannedAddress.isEmpty() && !isLoopback(name.plannedAddress) &&
            isLoopbackOnly(resolved);
 }
 
-CheckResult unresolvedNameResult(const PlanName &name, const ResolvedName &resolved)
+CheckResult unresolvedNameResult(const PlannedHostName &name, const ResolvedName &resolved)
 {
     const QString summary =
-        resolved.isAnswered ? resolved.errorText
-                            : Text::tr("The name server does not respond for %1").arg(name.name);
+        resolved.hasResolverResponded
+            ? resolved.errorText
+            : Text::tr("The name server does not respond for %1").arg(name.name);
     if (!name.plannedAddress.isEmpty())
         return {ProbeStatus::Warned, summary,
                 Text::tr("Each node gets the line “%1 %2” in its hosts file")
@@ -88,10 +89,10 @@ CheckResult unresolvedNameResult(const PlanName &name, const ResolvedName &resol
 }
 
 /// Returns each host name of the plan once. Omits IP addresses.
-QList<PlanName> namesOfPlan(const ClusterPlan &plan)
+QList<PlannedHostName> plannedHostNames(const ClusterPlan &plan)
 {
     const QMap<QString, QString> plannedAddresses = plannedHostAddresses(plan);
-    QList<PlanName> names;
+    QList<PlannedHostName> names;
     QStringList seen;
     const auto addName = [&](const QString &text, const QString &planKey) {
         const QString name = text.trimmed();
@@ -124,7 +125,7 @@ QList<PlanName> namesOfPlan(const ClusterPlan &plan)
 }
 
 /// Checks that the name resolves, and that it resolves to its planned address if it has one.
-CheckResult checkForwardLookup(const PlanName &name, const ResolvedName &resolved)
+CheckResult checkForwardLookup(const PlannedHostName &name, const ResolvedName &resolved)
 {
     if (resolved.addresses.isEmpty())
         return unresolvedNameResult(name, resolved);
@@ -140,7 +141,7 @@ CheckResult checkForwardLookup(const PlanName &name, const ResolvedName &resolve
 }
 
 /// Checks that the reverse DNS entry of the name's first address matches the name.
-CheckResult checkReverseLookup(const PlanName &name, const ResolvedName &resolved)
+CheckResult checkReverseLookup(const PlannedHostName &name, const ResolvedName &resolved)
 {
     if (resolved.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
@@ -165,7 +166,7 @@ CheckResult checkReverseLookup(const PlanName &name, const ResolvedName &resolve
 
 /// Checks that the name is not a loopback name, as Debian's line "127.0.1.1 NAME" in /etc/hosts
 /// makes it.
-CheckResult checkLoopback(const PlanName &name, const ResolvedName &resolved)
+CheckResult checkLoopback(const PlannedHostName &name, const ResolvedName &resolved)
 {
     if (!name.plannedAddress.isEmpty() && isLoopback(name.plannedAddress))
         return {ProbeStatus::Warned,
@@ -216,15 +217,15 @@ ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
 {
     ResolvedName resolved;
     if (m_timeoutsInARow >= kMaxTimeoutsInARow) {
-        resolved.isAnswered = false;
+        resolved.hasResolverResponded = false;
         return resolved;
     }
     if (const Result<QStringList> addresses = resolveName(name, run))
         resolved.addresses = *addresses;
     else
         resolved.errorText = addresses.error().message;
-    resolved.isAnswered = run.remainingMs() > 0;
-    if (resolved.isAnswered)
+    resolved.hasResolverResponded = run.remainingMs() > 0;
+    if (resolved.hasResolverResponded)
         m_timeoutsInARow = 0;
     else if (!run.isCancelled())
         ++m_timeoutsInARow;
@@ -233,7 +234,7 @@ ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
     return resolved;
 }
 
-void testName(const PlanName &name, SharedResolver &resolver, ProbeRun &run)
+void testName(const PlannedHostName &name, SharedResolver &resolver, ProbeRun &run)
 {
     const ResolvedName resolved = resolver.resolve(name.name, run);
     if (run.isCancelled())
@@ -305,7 +306,7 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QS
         facts);
 }
 
-ProbeTask nameTask(const PlanName &name, const std::shared_ptr<SharedResolver> &resolver)
+ProbeTask nameTask(const PlannedHostName &name, const std::shared_ptr<SharedResolver> &resolver)
 {
     return {kHostsProbe,
             name.name,
@@ -322,7 +323,7 @@ QList<ProbeTask> hostsTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
     const auto resolver = std::make_shared<SharedResolver>();
-    for (const PlanName &name : namesOfPlan(input.plan))
+    for (const PlannedHostName &name : plannedHostNames(input.plan))
         tasks.append(nameTask(name, resolver));
     if (input.profile == nullptr)
         return tasks;

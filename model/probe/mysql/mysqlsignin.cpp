@@ -20,9 +20,10 @@ tl::unexpected<ProbeFault> wrongProtocolError(ProbeSocket &socket, const Databas
     constexpr qsizetype kSampleBytes = 40;
     if (bytes.size() <= kPacketHeaderSize)
         bytes += socket.readUntil("\n", kSampleBytes);
-    return tl::unexpected(ProbeFault{
-        Text::tr("%1 is not a MySQL server: %2").arg(databaseTarget(mysql), protocolOf(bytes, run)),
-        Text::tr("Check the port; MySQL's is 3306 by default")});
+    return tl::unexpected(
+        ProbeFault{Text::tr("%1 is not a MySQL server: %2")
+                       .arg(databaseTarget(mysql), describeUnexpectedResponse(bytes, run)),
+                   Text::tr("Check the port; MySQL's is 3306 by default")});
 }
 
 /// Returns the messages for known error codes. Codes from 2000 to 2999 and from 5000 on come from

@@ -110,10 +110,10 @@ tl::unexpected<PostgresFault> notPostgresError(ProbeSocket &socket,
 {
     constexpr qsizetype kSampleBytes = 40;
     bytes += socket.readUntil("\n", kSampleBytes);
-    return handshakeFailure(kServerCheck,
-                            {Text::tr("%1 is not a PostgreSQL server: %2")
-                                 .arg(databaseTarget(server), protocolOf(bytes, run)),
-                             Text::tr("Check the port; PostgreSQL's is 5432 by default")});
+    return handshakeFailure(
+        kServerCheck, {Text::tr("%1 is not a PostgreSQL server: %2")
+                           .arg(databaseTarget(server), describeUnexpectedResponse(bytes, run)),
+                       Text::tr("Check the port; PostgreSQL's is 5432 by default")});
 }
 
 /// Starts TLS if the URL parameters allow it and the server offers it. Fails if the server does not

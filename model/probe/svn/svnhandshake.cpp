@@ -140,10 +140,10 @@ ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run
         return SvnHandshake{socket.address(), *head, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
         bytes += socket.readSome(kProtocolSampleBytes);
-    return tl::unexpected(
-        ProbeFault{Text::tr("%1 does not use %2: %3")
-                       .arg(hostPort(target.host, target.port), protocol, protocolOf(bytes, run)),
-                   wrongProtocolHint(target, bytes)});
+    return tl::unexpected(ProbeFault{Text::tr("%1 does not use %2: %3")
+                                         .arg(hostPort(target.host, target.port), protocol,
+                                              describeUnexpectedResponse(bytes, run)),
+                                     wrongProtocolHint(target, bytes)});
 }
 
 } // namespace das
