@@ -89,7 +89,7 @@ Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scrip
 
 bool canCreateDatabases(const DatabaseType &type)
 {
-    return clientOf(type).create != nullptr;
+    return databaseClientFor(type).createDatabases != nullptr;
 }
 
 Result<QStringList> createMissingDatabases(const ProbeInput &input,
