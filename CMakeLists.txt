@@ -62,6 +62,8 @@ if(DAS_FUZZ)
     target_compile_options(das_options INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 
+set(DAS_DOCS_DIR ${PROJECT_BINARY_DIR}/docs) # the generated man pages and shell completions
+
 add_subdirectory(resources)
 add_subdirectory(translations)
 add_subdirectory(model)

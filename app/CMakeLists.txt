@@ -30,10 +30,13 @@ target_link_libraries(das_cli PUBLIC das_probe das_keyring PRIVATE das_options C
 target_compile_definitions(das_cli PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli REUSE_FROM das_support)
 
+add_subdirectory(docs)
+
 add_executable(das-setup climain.cpp)
 target_link_libraries(das-setup PRIVATE das_cli das_options)
 
-add_executable(das-setup-wizard main.cpp)
+add_executable(das-setup-wizard main.cpp wizardcommand.cpp)
+target_include_directories(das-setup-wizard PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das-setup-wizard PRIVATE das_wizard das_resources das_options)
 target_compile_definitions(das-setup-wizard PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 

@@ -5,11 +5,12 @@
 #include "session/plansession.h"
 #include "session/rememberedpasswords.h"
 #include "session/startplan.h"
+#include "steps/stepnames.h"
 #include "support/text.h"
-#include "window/pagetable.h"
 #include "window/planfiles.h"
 #include "window/setupwizard.h"
 #include "window/wizardwindow.h"
+#include "wizardcommand.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -41,12 +42,14 @@ int print(const QString &text)
     return ExitDone;
 }
 
-QStringList pageIds()
+void addArguments(QCommandLineParser &parser, const das::Command &command)
 {
-    QStringList ids;
-    for (const das::PageEntry &entry : das::pageTable())
-        ids.append(entry.id);
-    return ids;
+    for (const das::CommandOption &option : command.options) {
+        if (option.isPositional())
+            parser.addPositionalArgument(option.name, option.help, u'[' + option.name + u']');
+        else
+            parser.addOption({option.name.sliced(2), option.help, option.value});
+    }
 }
 
 constexpr std::chrono::minutes kRingPatience(2); // that unlocking the keyring may take
@@ -108,18 +111,14 @@ int main(int argc, char *argv[])
     das::applyDesktopLook();
     das::useChosenLanguage();
 
+    const das::Command command = das::wizardCommand();
     QCommandLineParser parser;
-    parser.setApplicationDescription(
-        das::Text::tr("Sets up a cluster of WSO2 DAS or EI Analytics."));
+    parser.setApplicationDescription(command.description);
     const QCommandLineOption help = parser.addHelpOption();
     const QCommandLineOption version = parser.addVersionOption();
-    parser.addPositionalArgument(u"PLAN"_s, das::Text::tr("Plan to open."), u"[PLAN]"_s);
-    const QString pages = pageIds().join(u", "_s);
-    const QCommandLineOption page(u"page"_s, das::Text::tr("Page to open: %1.").arg(pages),
-                                  u"ID"_s);
-    const QCommandLineOption screenshots(
-        u"screenshots"_s, das::Text::tr("Saves a picture of every page and exits."), u"DIR"_s);
-    parser.addOptions({page, screenshots});
+    addArguments(parser, command);
+    const QString page = u"page"_s;
+    const QString screenshots = u"screenshots"_s;
     if (!parser.parse(QApplication::arguments()))
         return complain(parser.errorText(), ExitUsage);
     // process() ends the program without the destructor of the application.
@@ -129,8 +128,9 @@ int main(int argc, char *argv[])
         return print(QApplication::applicationName() + u' ' + QApplication::applicationVersion() +
                      u'\n');
     parser.process(application); // --help-all
-    if (parser.isSet(page) && !pageIds().contains(parser.value(page)))
-        return complain(das::Text::tr("Unknown page %1. Pages: %2.").arg(parser.value(page), pages),
+    if (parser.isSet(page) && !das::stepIds().contains(parser.value(page)))
+        return complain(das::Text::tr("Unknown page %1. Pages: %2.")
+                            .arg(parser.value(page), das::stepIds().join(u", "_s)),
                         ExitUsage);
 
     Q_INIT_RESOURCE(appicon);

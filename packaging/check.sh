@@ -10,7 +10,6 @@ export DAS_REQUIRE_SERVERS=1 # they are there now
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format --dry-run -Werror
     shellcheck -x packaging/*.sh packaging/clean/*
-    shellcheck -s bash packaging/completion/das-setup packaging/completion/das-setup-wizard
 }
 
 # What the probes and rules say, beside what real clients do on real servers.

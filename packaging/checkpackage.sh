@@ -23,7 +23,8 @@ desktop-file-validate packaging/desktop/*.desktop
 appstreamcli validate --no-net --strict --pedantic packaging/desktop/*.metainfo.xml
 xmllint --noout packaging/desktop/*.xml packaging/desktop/*.svg resources/appicon/*.svg
 
-for page in packaging/man/*.1; do
+shellcheck -s bash build/release/docs/das-setup build/release/docs/das-setup-wizard
+for page in build/release/docs/*.1; do
     warnings=$(LC_ALL=C.UTF-8 MANROFFSEQ='' MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z "$page" 2>&1 >/dev/null)
     [ -z "$warnings" ] || { printf '%s\n' "$warnings" >&2; exit 1; }
 done

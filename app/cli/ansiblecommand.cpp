@@ -35,7 +35,8 @@ Command ansibleCommand()
         {u"das-setup ansible orders.dasplan --out rollout"_s},
         {planOption(),
          {u"--out"_s, OptionKind::Required,
-          Text::tr("The output folder. It is created if it is missing"), u"DIR"_s}},
+          Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
+          Completion::folder()}},
         runAnsible};
 }
 

@@ -124,16 +124,17 @@ void runApply(CommandContext &context)
 
 Command applyCommand()
 {
-    return {u"apply"_s,
-            Text::tr("Deploys the plan to the installation folders on this computer"),
-            Text::tr("It changes all of them or none, and keeps a backup. A plan with errors is "
-                     "rejected: see `das-setup check`."),
-            {u"das-setup apply orders.dasplan"_s},
-            {planOption(),
-             {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s},
-             {u"--yes"_s, OptionKind::Flag, Text::tr("Deploys even if a server is running")},
-             secretsOption()},
-            runApply};
+    return {
+        u"apply"_s,
+        Text::tr("Deploys the plan to the installation folders on this computer"),
+        Text::tr("It changes all of them or none, and keeps a backup. A plan with errors is "
+                 "rejected: see `das-setup check`."),
+        {u"das-setup apply orders.dasplan"_s},
+        {planOption(),
+         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
+         {u"--yes"_s, OptionKind::Flag, Text::tr("Deploys even if a server is running")},
+         secretsOption()},
+        runApply};
 }
 
 } // namespace das

@@ -49,7 +49,7 @@ Command checkCommand()
             Text::tr("Prints one line for each issue: severity, rule, key, message, fix. Exit code "
                      "1: an error was found."),
             {u"das-setup check orders.dasplan"_s},
-            {planOption(), jsonOption()},
+            {planOption(), jsonOption(u"rule, severity, where, message, fix"_s)},
             runCheck};
 }
 

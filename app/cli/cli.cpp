@@ -94,18 +94,24 @@ QList<Command> commands()
 
 CommandOption planOption()
 {
-    return {u"PLAN"_s, OptionKind::Required, Text::tr("The plan file")};
+    return {u"PLAN"_s,
+            OptionKind::Required,
+            Text::tr("The plan file"),
+            {},
+            Completion::file(u"dasplan"_s)};
 }
 
 CommandOption secretsOption()
 {
     return {u"--secrets"_s, OptionKind::Text,
-            Text::tr("JSON file with the passwords, readable only by you"), u"FILE"_s};
+            Text::tr("JSON file with the passwords, readable only by you"), u"FILE"_s,
+            Completion::file(u"json"_s)};
 }
 
-CommandOption jsonOption()
+CommandOption jsonOption(const QString &keys)
 {
-    return {u"--json"_s, OptionKind::Flag, Text::tr("Prints a JSON array")};
+    return {u"--json"_s, OptionKind::Flag,
+            Text::tr("Prints a JSON array of objects with these keys: %1").arg(keys)};
 }
 
 namespace {

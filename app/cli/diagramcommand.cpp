@@ -35,7 +35,8 @@ Command diagramCommand()
             {},
             {u"das-setup diagram orders.dasplan --out orders.svg"_s},
             {planOption(),
-             {u"--out"_s, OptionKind::Required, Text::tr("The SVG file to create"), u"FILE.svg"_s},
+             {u"--out"_s, OptionKind::Required, Text::tr("The SVG file to create"), u"FILE.svg"_s,
+              Completion::file(u"svg"_s)},
              {u"--slide"_s, OptionKind::Flag,
               Text::tr("Draws the flow of events in 16:9, for a presentation")}},
             drawDiagram};

@@ -129,11 +129,11 @@ Command diffCommand()
         {u"das-setup diff orders.dasplan --node receiver1"_s,
          u"das-setup diff orders.dasplan --sides"_s},
         {planOption(),
-         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s},
+         {u"--node"_s, OptionKind::Text, Text::tr("Only this node"), u"ID"_s, Completion::node()},
          {u"--sides"_s, OptionKind::Flag,
           Text::tr("Shows what the last deployment changed, and what was edited since")},
          secretsOption(),
-         jsonOption()},
+         jsonOption(u"node, path, added, removed, diff"_s)},
         runDiff};
 }
 

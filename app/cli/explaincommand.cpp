@@ -35,8 +35,12 @@ Command explainCommand()
             Text::tr("Explains a rule, or lists all rules"),
             Text::tr("Shows the fact behind the rule, and its source."),
             {u"das-setup explain cluster.receiver.too-many"_s},
-            {{u"RULE"_s, OptionKind::Text, Text::tr("The rule's id, from the output of check")},
-             jsonOption()},
+            {{u"RULE"_s,
+              OptionKind::Text,
+              Text::tr("The rule's id, from the output of check"),
+              {},
+              Completion::oneOf(ruleIds)},
+             jsonOption(u"rule, fact, text"_s)},
             runExplain};
 }
 

@@ -11,17 +11,6 @@ namespace {
 
 constexpr qsizetype kWidth = 80;
 
-/// A name, and what is said of it beside the name.
-struct HelpRow {
-    QString name;
-    QString text;
-};
-
-bool isPosition(const CommandOption &option)
-{
-    return !option.name.startsWith(u"--"_s);
-}
-
 /// `text` in lines that end before kWidth if they start at `column`.
 QString wrapped(const QString &text, qsizetype column)
 {
@@ -61,14 +50,6 @@ QString callOf(const CommandOption &option)
     return option.value.isEmpty() ? option.name : option.name + u' ' + option.value;
 }
 
-HelpRow rowOf(const CommandOption &option)
-{
-    if (option.preset.isEmpty())
-        return {callOf(option), option.help};
-    const QString help = Text::tr("%1 (default: %2)");
-    return {callOf(option), help.arg(option.help, option.preset)};
-}
-
 HelpRow helpRow()
 {
     return {u"-h, --help"_s, Text::tr("Prints this help")};
@@ -87,46 +68,46 @@ QString exampleSection(const QStringList &examples)
     return section(Text::tr("Examples:"), rows);
 }
 
-QString usualOrder()
-{
-    return section(
-        Text::tr("First steps:"),
-        {{u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
-         {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
-         {u"das-setup probe orders.dasplan"_s, Text::tr("tests the connections")},
-         {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
-         {u"das-setup bundle orders.dasplan --out bundles"_s,
-          Text::tr("creates a zip for each node")},
-         {u"das-setup verify orders.dasplan"_s, Text::tr("verifies the running cluster")}});
-}
-
-QString environmentSection()
-{
-    const auto ofUser = [](const QString &user) {
-        return Text::tr("The password of the %1 user").arg(user);
-    };
-    return section(Text::tr("Environment:"),
-                   {{QString::fromLatin1(kDatabasePasswordVariable),
-                     ofUser(defaultDatabaseType().title)},
-                    {QString::fromLatin1(kSvnPasswordVariable), ofUser(u"Subversion"_s)}}) +
-           paragraph(Text::tr("Passwords are read from the --secrets file, the environment or the "
-                              "keyring. If one is missing, the terminal asks for it."));
-}
-
-QString exitCodeSection()
-{
-    return section(Text::tr("Exit codes:"),
-                   {{u"0"_s, Text::tr("successful")},
-                    {u"1"_s, Text::tr("errors or differences were found, or a test failed")},
-                    {u"2"_s, Text::tr("the command or the plan is not valid; nothing was changed")},
-                    {u"3"_s, Text::tr("reading or writing failed; existing files are unchanged")}});
-}
-
 } // namespace
 
-QString synopsisOf(const Command &command)
+QList<HelpRow> firstSteps()
 {
-    QString call = u"das-setup "_s + command.name;
+    return {{u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
+            {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
+            {u"das-setup probe orders.dasplan"_s, Text::tr("tests the connections")},
+            {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
+            {u"das-setup bundle orders.dasplan --out bundles"_s,
+             Text::tr("creates a zip for each node")},
+            {u"das-setup verify orders.dasplan"_s, Text::tr("verifies the running cluster")}};
+}
+
+QList<HelpRow> environmentVariables()
+{
+    return {{QString::fromLatin1(kDatabasePasswordVariable),
+             Text::tr("The password of the first database connection, whatever its type")},
+            {QString::fromLatin1(kSvnPasswordVariable),
+             Text::tr("The password of the %1 user").arg(u"Subversion"_s)}};
+}
+
+QList<HelpRow> exitCodes()
+{
+    return {{u"0"_s, Text::tr("successful")},
+            {u"1"_s, Text::tr("errors or differences were found, or a test failed")},
+            {u"2"_s, Text::tr("the command or the plan is not valid; nothing was changed")},
+            {u"3"_s, Text::tr("reading or writing failed; existing files are unchanged")}};
+}
+
+HelpRow optionRow(const CommandOption &option)
+{
+    if (option.preset.isEmpty())
+        return {callOf(option), option.help};
+    const QString help = Text::tr("%1 (default: %2)");
+    return {callOf(option), help.arg(option.help, option.preset)};
+}
+
+QString argumentsOf(const Command &command)
+{
+    QString call;
     for (const CommandOption &option : command.options) {
         switch (option.kind) {
         case OptionKind::Required:
@@ -147,6 +128,11 @@ QString synopsisOf(const Command &command)
     return call;
 }
 
+QString synopsisOf(const Command &command)
+{
+    return u"das-setup "_s + command.name + argumentsOf(command);
+}
+
 QString programHelp(const QList<Command> &commands)
 {
     QList<HelpRow> verbs;
@@ -155,10 +141,13 @@ QString programHelp(const QList<Command> &commands)
     return usage(u"das-setup VERB ..."_s) +
            paragraph(Text::tr(
                "Sets up a cluster of WSO2 DAS or other WSO2 analytics from one plan file.")) +
-           section(Text::tr("Verbs:"), verbs) + usualOrder() +
+           section(Text::tr("Verbs:"), verbs) + section(Text::tr("First steps:"), firstSteps()) +
            section(Text::tr("Options:"),
                    {helpRow(), {u"--version"_s, Text::tr("Prints the version")}}) +
-           environmentSection() + exitCodeSection() +
+           section(Text::tr("Environment:"), environmentVariables()) +
+           paragraph(Text::tr("Passwords are read from the --secrets file, the environment or the "
+                              "keyring. If one is missing, the terminal asks for it.")) +
+           section(Text::tr("Exit codes:"), exitCodes()) +
            Text::tr("More: %1").arg(u"das-setup VERB --help, man das-setup\n"_s);
 }
 
@@ -167,7 +156,7 @@ QString verbHelp(const Command &command)
     QList<HelpRow> positions;
     QList<HelpRow> options;
     for (const CommandOption &option : command.options)
-        (isPosition(option) ? positions : options).append(rowOf(option));
+        (option.isPositional() ? positions : options).append(optionRow(option));
     options.append(helpRow());
     QString text =
         usage(synopsisOf(command)) + paragraph(command.description) + paragraph(command.details);

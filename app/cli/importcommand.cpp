@@ -138,16 +138,23 @@ Command importCommand()
         {u"das-setup import admin@192.0.2.11 --out found.dasplan"_s,
          u"das-setup import /srv/receiver1/das /srv/receiver2/das --out found.dasplan"_s,
          u"das-setup diff found.dasplan"_s},
-        {{u"HOME"_s, OptionKind::List,
-          Text::tr("USER@HOST of a node, or the installation folders or snapshots of all nodes")},
-         {u"--out"_s, OptionKind::Text, Text::tr("The plan file to create"), u"FILE"_s},
+        {{u"HOME"_s,
+          OptionKind::List,
+          Text::tr("USER@HOST of a node, or the installation folders or snapshots of all nodes"),
+          {},
+          Completion::file(u"snapshot"_s)},
+         {u"--out"_s, OptionKind::Text, Text::tr("The plan file to create"), u"FILE"_s,
+          Completion::file(u"dasplan"_s)},
          {u"--product"_s, OptionKind::Text,
           Text::tr("The product, if it is not detected. For ids, see `das-setup products`"),
-          u"ID"_s},
+          u"ID"_s, Completion::oneOf(productIds)},
          {u"--yes"_s, OptionKind::Flag, Text::tr("Signs in to the other members without asking")},
          newKeysOption(),
          settingsOption(),
-         jsonOption()},
+         {u"--json"_s, OptionKind::Flag,
+          Text::tr("Prints the issues instead of the plan, as a JSON array of objects with these "
+                   "keys: %1")
+              .arg(u"rule, severity, where, message, fix, file, line"_s)}},
         runImport};
 }
 

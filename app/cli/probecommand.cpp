@@ -38,13 +38,19 @@ QJsonObject objectOf(const ProbeReport &report)
             {u"tookMs"_s, qint64(report.duration.count())}};
 }
 
+QStringList probeNames()
+{
+    QStringList names;
+    for (const Probe &probe : probeCatalog())
+        names.append(probe.name);
+    return names;
+}
+
 /// The names of --only, each of which is one of the catalog's. That of the databases once was
 /// "mysql".
 Result<QStringList> namesOf(const QString &only)
 {
-    QStringList known;
-    for (const Probe &probe : probeCatalog())
-        known.append(probe.name);
+    const QStringList known = probeNames();
     QStringList names;
     for (const QString &part : only.split(u',', Qt::SkipEmptyParts)) {
         const QString trimmed = part.trimmed();
@@ -125,12 +131,16 @@ Command probeCommand()
              u"das-setup probe orders.dasplan --only databases,svn --timeout 10"_s},
             {planOption(),
              secretsOption(),
-             jsonOption(),
+             jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
              {u"--only"_s, OptionKind::Text,
               Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
-              u"NAME,..."_s},
-             {u"--timeout"_s, OptionKind::Text, Text::tr("Timeout for each target, in seconds"),
-              u"S"_s, u"5"_s}},
+              u"NAME,..."_s, Completion::listOf(probeNames)},
+             {u"--timeout"_s,
+              OptionKind::Text,
+              Text::tr("Timeout for each target, in seconds"),
+              u"S"_s,
+              {},
+              u"5"_s}},
             runProbe};
 }
 

@@ -22,6 +22,14 @@ void runProducts(CommandContext &context)
 
 } // namespace
 
+QStringList productIds()
+{
+    QStringList ids;
+    for (const ProductProfile &profile : builtInProfiles())
+        ids.append(profile.id);
+    return ids;
+}
+
 Command productsCommand()
 {
     return {u"products"_s,
@@ -29,7 +37,7 @@ Command productsCommand()
             Text::tr("Prints the id for the plan file, and the title."),
             {u"das-setup products"_s},
             {{u"--check"_s, OptionKind::Flag, Text::tr("Checks the product profiles for mistakes")},
-             jsonOption()},
+             jsonOption(u"id, title"_s)},
             runProducts};
 }
 

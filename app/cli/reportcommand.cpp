@@ -36,7 +36,8 @@ Command reportCommand()
                  "no passwords."),
         {u"das-setup report orders.dasplan --out orders.html"_s},
         {planOption(),
-         {u"--out"_s, OptionKind::Required, Text::tr("The HTML file to create"), u"FILE.html"_s}},
+         {u"--out"_s, OptionKind::Required, Text::tr("The HTML file to create"), u"FILE.html"_s,
+          Completion::file(u"html"_s)}},
         writeReport};
 }
 

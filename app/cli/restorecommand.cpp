@@ -113,13 +113,19 @@ Command restoreCommand()
                      "Exit code 1: files were edited."),
             {u"das-setup restore /srv/receiver1/das /srv/receiver2/das"_s,
              u"das-setup restore /srv/receiver1/das --list"_s},
-            {{u"HOME"_s, OptionKind::List, Text::tr("The installation folders")},
+            {{u"HOME"_s,
+              OptionKind::List,
+              Text::tr("The installation folders"),
+              {},
+              Completion::folder()},
              {u"--list"_s, OptionKind::Flag, Text::tr("Lists the backups only")},
              {u"--force"_s, OptionKind::Flag,
               Text::tr("Also replaces files that were edited since. A backup of them is kept")},
              {u"--remove-restored"_s, OptionKind::Flag,
               Text::tr("Removes restored backups, which still contain passwords")},
-             jsonOption()},
+             {u"--json"_s, OptionKind::Flag,
+              Text::tr("With --list: prints a JSON array of objects with these keys: %1")
+                  .arg(u"home, backup, state, files"_s)}},
             runRestore};
 }
 

@@ -231,7 +231,7 @@ CommandOption settingsOption()
 {
     return {u"--settings"_s, OptionKind::Text,
             Text::tr("Settings for the playbooks, as in settings.yml of `das-setup ansible`"),
-            u"FILE"_s};
+            u"FILE"_s, Completion::file(u"yml"_s)};
 }
 
 Command rolloutCommand()
@@ -258,12 +258,13 @@ Command rolloutCommand()
                    "connections")},
          {u"--no-databases"_s, OptionKind::Flag, Text::tr("Does not create databases and tables")},
          {u"--user"_s, OptionKind::Text,
-          Text::tr("The SSH user. Default: from your SSH configuration"), u"NAME"_s},
+          Text::tr("The SSH user. Default: from your SSH configuration"), u"NAME"_s,
+          Completion::user()},
          {u"--owner"_s, OptionKind::Text,
           Text::tr(
               "The user that owns the installation folders and runs the servers. Requires sudo. "
               "Default: the owner of each folder, who must be the SSH user unless that is root"),
-          u"NAME"_s},
+          u"NAME"_s, Completion::user()},
          newKeysOption(),
          settingsOption(),
          secretsOption()},

@@ -61,6 +61,14 @@ void runSample(CommandContext &context)
     writeSample(plan, context.text(u"--out"_s), context);
 }
 
+QStringList patternNames()
+{
+    QStringList names;
+    for (const Word<Pattern> &pattern : kPatternWords)
+        names.append(pattern.word);
+    return names;
+}
+
 } // namespace
 
 Command sampleCommand()
@@ -72,11 +80,12 @@ Command sampleCommand()
              u"das-setup sample --pattern minimum-ha --product wso2das-3.1.0 > pair.dasplan"_s},
             {{u"--pattern"_s, OptionKind::Text,
               Text::tr("fully-distributed, minimum-ha or custom. Default: depends on the product"),
-              u"NAME"_s},
+              u"NAME"_s, Completion::oneOf(patternNames)},
              {u"--product"_s, OptionKind::Text, Text::tr("A product id. See `das-setup products`"),
-              u"ID"_s, u"wso2das-3.0.0"_s},
+              u"ID"_s, Completion::oneOf(productIds), u"wso2das-3.0.0"_s},
              {u"--out"_s, OptionKind::Text,
-              Text::tr("Creates the plan and a small sample pack in this folder"), u"DIR"_s}},
+              Text::tr("Creates the plan and a small sample pack in this folder"), u"DIR"_s,
+              Completion::folder()}},
             runSample};
 }
 

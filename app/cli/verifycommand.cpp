@@ -127,8 +127,9 @@ Command verifyCommand()
          u"das-setup verify orders.dasplan --logs receiver1=receiver1.log analyzer1=analyzer1.log"_s},
         {planOption(),
          {u"--logs"_s, OptionKind::Several,
-          Text::tr("Reads this log instead of the one in the installation folder"), u"NODE=FILE"_s},
-         jsonOption()},
+          Text::tr("Reads this log instead of the one in the installation folder"), u"NODE=FILE"_s,
+          Completion::nodeAndFile()},
+         jsonOption(u"node, state, members, missing, errors, warnings"_s)},
         runVerify};
 }
 

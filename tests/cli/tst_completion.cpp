@@ -3,8 +3,6 @@
 #include "support/programdocs.h"
 #include "support/serverprocess.h"
 
-#include <QFileInfo>
-
 using namespace das;
 using namespace das::test;
 using namespace Qt::StringLiterals;
@@ -21,28 +19,9 @@ QSet<QString> verbNames()
     return names;
 }
 
-/// The options among what a shell offers or knows.
-QSet<QString> optionsAmong(const QStringList &offers)
+QSet<QString> setOf(const QStringList &offers)
 {
-    static const QRegularExpression option(u"^(?:\\([^)]*\\)|\\*)?(--[a-z][a-z-]*)"_s);
-    QSet<QString> names;
-    for (const QString &offer : offers) {
-        if (const auto match = option.match(offer); match.hasMatch())
-            names.insert(match.captured(1));
-    }
-    return names;
-}
-
-/// The rest of what is offered, without the explanations of zsh.
-QSet<QString> wordsAmong(const QStringList &offers)
-{
-    static const QRegularExpression word(u"^[a-z][a-z-]*(?=:|$)"_s);
-    QSet<QString> names;
-    for (const QString &offer : offers) {
-        if (const auto match = word.match(offer); match.hasMatch())
-            names.insert(match.captured());
-    }
-    return names;
+    return {offers.begin(), offers.end()};
 }
 
 void writeScene(const QTemporaryDir &folder)
@@ -64,24 +43,36 @@ class TestCompletion : public QObject {
     Q_OBJECT
 
 private slots:
-    void bash_completes_every_verb();
+    void shell_offers_every_verb_and_option_data();
+    void shell_offers_every_verb_and_option();
     void bash_completes_option_values_data();
     void bash_completes_option_values();
-    void fish_completes_every_verb();
     void fish_completes_option_values();
-    void zsh_completes_every_verb();
-
-private:
-    QString m_path = QFileInfo(QStringLiteral(DAS_SETUP_PROGRAM)).absolutePath();
+    void zsh_offers_values();
 };
 
-void TestCompletion::bash_completes_every_verb()
+void TestCompletion::shell_offers_every_verb_and_option_data()
 {
-    const QStringList first = completedByBash({kProgram, {}});
-    QCOMPARE(wordsAmong(first), verbNames());
-    QCOMPARE(optionsAmong(first), (QSet{u"--help"_s, u"--version"_s}));
+    QTest::addColumn<QString>("shell");
+    for (const char *shell : {"bash", "fish", "zsh"})
+        QTest::newRow(shell) << QString::fromLatin1(shell);
+}
+
+void TestCompletion::shell_offers_every_verb_and_option()
+{
+    QFETCH(const QString, shell);
+    auto *complete = completedByBash;
+    if (shell == "fish"_L1) {
+        DAS_NEEDS_PROGRAM("fish");
+        complete = completedByFish;
+    } else if (shell == "zsh"_L1) {
+        DAS_NEEDS_PROGRAM("zsh");
+        complete = completedByZsh;
+    }
+    QCOMPARE(setOf(complete({kProgram, {}}, {})), verbNames());
+    QCOMPARE(setOf(complete({kProgram, u"--"_s}, {})), (QSet{u"--help"_s, u"--version"_s}));
     for (const Command &command : commands())
-        QCOMPARE(optionsAmong(completedByBash({kProgram, command.name, u"-"_s})),
+        QCOMPARE(setOf(complete({kProgram, command.name, u"--"_s}, {})),
                  optionsOf(command) + QSet{u"--help"_s});
 }
 
@@ -106,6 +97,12 @@ void TestCompletion::bash_completes_option_values_data()
                              << QStringList{u"wso2das-3.1.0"_s};
     QTest::newRow("probe") << QStringList{u"probe"_s, plan, u"--only"_s, u"mysql,h"_s}
                            << QStringList{u"mysql,hbase"_s, u"mysql,hdfs"_s, u"mysql,hosts"_s};
+    QTest::newRow("rule") << QStringList{u"explain"_s, u"cluster.receiver.too-m"_s}
+                          << QStringList{u"cluster.receiver.too-many"_s};
+    QTest::newRow("plan after a flag")
+        << QStringList{u"check"_s, u"--json"_s, u"o"_s} << QStringList{plan};
+    QTest::newRow("nothing for a number")
+        << QStringList{u"probe"_s, plan, u"--timeout"_s, {}} << QStringList{};
     QTest::newRow("nothing behind sample") << QStringList{u"sample"_s, {}} << QStringList{};
 }
 
@@ -114,19 +111,8 @@ void TestCompletion::bash_completes_option_values()
     QFETCH(const QStringList, line);
     const QTemporaryDir folder;
     writeScene(folder);
-    QTEST(completedByBash(QStringList{kProgram} + line, folder.path(), m_path), "offers");
+    QTEST(completedByBash(QStringList{kProgram} + line, folder.path()), "offers");
     QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
-}
-
-void TestCompletion::fish_completes_every_verb()
-{
-    DAS_NEEDS_PROGRAM("fish");
-    QCOMPARE(wordsAmong(completedByFish({kProgram, {}})), verbNames());
-    QCOMPARE(optionsAmong(completedByFish({kProgram, u"--"_s})),
-             (QSet{u"--help"_s, u"--version"_s}));
-    for (const Command &command : commands())
-        QCOMPARE(optionsAmong(completedByFish({kProgram, command.name, u"--"_s}, {}, m_path)),
-                 optionsOf(command) + QSet{u"--help"_s});
 }
 
 void TestCompletion::fish_completes_option_values()
@@ -135,7 +121,7 @@ void TestCompletion::fish_completes_option_values()
     const QTemporaryDir folder;
     writeScene(folder);
     const auto offered = [&](const QString &line) {
-        return completedByFish({kProgram, line}, folder.path(), m_path);
+        return completedByFish({kProgram, line}, folder.path());
     };
     QCOMPARE(offered(u"check "_s).first(), u"orders.dasplan"_s);
     QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder/"_s});
@@ -147,15 +133,22 @@ void TestCompletion::fish_completes_option_values()
     QCOMPARE(offered(u"sample --product wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
 }
 
-void TestCompletion::zsh_completes_every_verb()
+void TestCompletion::zsh_offers_values()
 {
     DAS_NEEDS_PROGRAM("zsh");
-    const QStringList first = zshSpecifications(kProgram);
-    QCOMPARE(wordsAmong(first), verbNames());
-    QCOMPARE(optionsAmong(first), (QSet{u"--help"_s, u"--version"_s}));
-    for (const Command &command : commands())
-        QCOMPARE(optionsAmong(zshSpecifications(kProgram, command.name)),
-                 optionsOf(command) + QSet{u"--help"_s});
+    const QTemporaryDir folder;
+    writeScene(folder);
+    const auto offered = [&](const QString &line) {
+        return completedByZsh({kProgram, line}, folder.path());
+    };
+    QCOMPARE(offered(u"check o"_s), QStringList{u"orders.dasplan"_s});
+    QCOMPARE(offered(u"bundle orders.dasplan --out "_s), QStringList{u"folder"_s});
+    QCOMPARE(offered(u"diff orders.dasplan --node re"_s),
+             (QStringList{u"receiver1"_s, u"receiver2"_s}));
+    QCOMPARE(offered(u"verify orders.dasplan --logs dash"_s), QStringList{u"dashboard"_s});
+    QCOMPARE(offered(u"probe orders.dasplan --only hbase,s"_s), QStringList{u"svn"_s});
+    QCOMPARE(offered(u"sample --product=wso2das-3.1"_s), QStringList{u"wso2das-3.1.0"_s});
+    QVERIFY(!QFile::exists(folder.filePath(u"folder/owned"_s)));
 }
 
 QTEST_GUILESS_MAIN(TestCompletion)

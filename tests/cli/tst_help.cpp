@@ -25,11 +25,6 @@ public:
     bool isEmpty() const override { return false; }
 };
 
-bool isPosition(const CommandOption &option)
-{
-    return !option.name.startsWith(u"--"_s);
-}
-
 QByteArray fileText(const QString &path)
 {
     QFile file(sourceFolder() + u'/' + path);
@@ -63,7 +58,7 @@ QString faultOf(const QString &call)
     for (const CommandOption &option : command->options) {
         const bool isRequired =
             option.kind == OptionKind::Required || option.kind == OptionKind::List;
-        const bool isThere = isPosition(option)
+        const bool isThere = option.isPositional()
                                  ? !words.isEmpty() && !words.first().startsWith(u"--"_s)
                                  : given.contains(option.name);
         if (isRequired && !isThere)
@@ -123,7 +118,7 @@ void TestHelp::every_verb_has_help()
         QVERIFY2(!command.examples.isEmpty(), qPrintable(command.name));
         QCOMPARE(optionsIn(help), optionsOf(command) + QSet{u"--help"_s});
         for (const CommandOption &option : command.options) {
-            QVERIFY2(isPosition(option) || option.kind == OptionKind::Flag ||
+            QVERIFY2(option.isPositional() || option.kind == OptionKind::Flag ||
                          !option.value.isEmpty(),
                      qPrintable(option.name));
             QVERIFY(help.simplified().contains(option.help));
@@ -198,26 +193,20 @@ void TestHelp::usage_error_is_explained()
 void TestHelp::man_page_lists_every_verb()
 {
     const QString page = manPage(kProgram);
-    QStringList headings;
-    QStringList synopses;
-    static const QRegularExpression heading(u"^\\.SS \"(.*)\"$"_s,
-                                            QRegularExpression::MultilineOption);
-    for (const auto &match : heading.globalMatch(manSection(page, u".SH VERBS"_s)))
-        headings.append(kProgram + u' ' + match.captured(1));
     QSet<QString> all{u"--help"_s, u"--version"_s};
     for (const Command &command : commands()) {
-        synopses.append(synopsisOf(command));
+        const QString section = manSection(page, u".SS "_s + command.name + u'\n');
+        QVERIFY2(section.contains(synopsisOf(command)), qPrintable(command.name));
+        for (const CommandOption &option : command.options)
+            QVERIFY2(section.contains(u"\n.TP\n"_s + option.name), qPrintable(option.name));
+        for (const QString &example : command.examples)
+            QVERIFY2(section.contains(example), qPrintable(example));
         all += optionsOf(command);
-        QCOMPARE(optionsIn(manSection(page, u".SS \""_s + command.name + u' ')),
-                 optionsOf(command));
-        for (const QString &option : optionsOf(command))
-            QVERIFY(manSection(page, u".SS \""_s + command.name + u' ')
-                        .contains(QRegularExpression(u"\n\\.TP\n\\.BI? "_s + option)));
     }
-    std::ranges::sort(headings);
-    std::ranges::sort(synopses);
-    QCOMPARE(headings, synopses);
-    QCOMPARE(optionsIn(page), all);
+    QCOMPARE(optionsIn(page), all); // The template must not name an option that is gone.
+    QVERIFY(manSection(page, u".SH ENVIRONMENT"_s).contains(u"DAS_SETUP_SVN_PASSWORD"_s));
+    QVERIFY(manSection(page, u".SH EXIT STATUS"_s).contains(u"\n.TP\n3\n"_s));
+    QVERIFY(!page.contains(QRegularExpression(u"\n@[A-Z_]+@"_s)));
 }
 
 void TestHelp::guide_lists_every_verb()

@@ -1,7 +1,5 @@
 #include "support/programdocs.h"
 
-#include "support/stock.h"
-
 #include <QFile>
 #include <QProcess>
 #include <QRegularExpression>
@@ -12,18 +10,16 @@ namespace das::test {
 
 namespace {
 
-QString packagingFile(const QString &path)
+QString generatedFile(const QString &name)
 {
-    return sourceFolder() + u"/packaging/"_s + path;
+    return QStringLiteral(DAS_DOCS_DIR "/") + name;
 }
 
 /// Runs a shell and returns its output lines. On an error, returns the error text as the only item.
-QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
-                             const QString &folder = {}, const QString &path = {})
+QStringList shellOutputLines(const QString &shell, const QStringList &arguments, const QString &folder = {})
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"PATH"_s, path + u':' + environment.value(u"PATH"_s));
     environment.insert(u"HOME"_s, folder); // Ignore the user's shell configuration.
     process.setProcessEnvironment(environment);
     process.setWorkingDirectory(folder);
@@ -39,10 +35,12 @@ QStringList shellOutputLines(const QString &shell, const QStringList &arguments,
 
 QString manPage(const QString &name)
 {
-    QFile file(packagingFile(u"man/"_s + name + u".1"_s));
+    QFile file(generatedFile(name + u".1"_s));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no man page of %s", qPrintable(name));
-    return QString::fromUtf8(file.readAll()).replace(u"\\-"_s, u"-"_s);
+    return QString::fromUtf8(file.readAll())
+        .replace(u"\\-"_s, u"-"_s)
+        .remove(QRegularExpression(uR"(\\f[BR])"_s));
 }
 
 QString manSection(const QString &source, const QString &title)
@@ -74,7 +72,7 @@ QSet<QString> optionsOf(const Command &command)
     return names;
 }
 
-QStringList completedByBash(const QStringList &line, const QString &folder, const QString &path)
+QStringList completedByBash(const QStringList &line, const QString &folder)
 {
     const QString script = uR"(
         compopt() { :; }
@@ -85,44 +83,54 @@ QStringList completedByBash(const QStringList &line, const QString &folder, cons
         function=${function#*-F }
         ${function% *} "$1" "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
         printf '%s\n' "${COMPREPLY[@]}")"_s;
-    return shellOutputLines(
-        u"bash"_s,
-        QStringList{u"--norc"_s, u"-c"_s, script, packagingFile(u"completion/"_s + line.first())} +
-            line,
-        folder, path);
+    return shellOutputLines(u"bash"_s,
+                   QStringList{u"--norc"_s, u"-c"_s, script, generatedFile(line.first())} + line,
+                   folder);
 }
 
-QStringList completedByFish(const QStringList &line, const QString &folder, const QString &path)
+QStringList completedByFish(const QStringList &line, const QString &folder)
 {
-    const QString file = packagingFile(u"completion/"_s + line.first() + u".fish"_s);
+    const QString file = generatedFile(line.first() + u".fish"_s);
     QStringList completions =
         shellOutputLines(u"fish"_s,
                          {u"--no-config"_s, u"-c"_s, u"source $argv[1]; complete -C $argv[2]"_s,
                           file, line.join(u' ')},
-                         folder, path);
+                         folder);
     for (QString &completion : completions)
         completion = completion.section(u'\t', 0, 0);
     return completions;
 }
 
-QStringList zshSpecifications(const QString &program, const QString &verb)
+QStringList completedByZsh(const QStringList &line, const QString &folder)
 {
-    // The script replaces zsh's completion functions with stubs that print their arguments.
+    // Zsh completes only in an interactive shell, so the script types into one on a
+    // pseudo-terminal. There, compadd is wrapped to print the words that match.
     const QString script = uR"(
-        words=($1)
-        _arguments() {
-            if [[ $1 == -C ]]; then
-                state=${words:+arguments}
-                : ${state:=verb}
-                [[ $state == verb ]] || return 0
-                shift
-            fi
-            print -rl -- "$@"
-        }
-        _describe() { print -rl -- ${(P)2} }
-        source $0)"_s;
+        export TERM=dumb DOCS=$0 SETUP='
+            fpath=($DOCS $fpath)
+            autoload -U compinit && compinit -u -D
+            compadd() {
+                if (( ${@[(I)-[ADO]]} )); then builtin compadd "$@"; return; fi
+                local -a offers
+                builtin compadd -O offers "$@"
+                (( $#offers )) && printf "\nOFFER %s\n" $offers
+                builtin compadd "$@"
+            }
+            finish() { zle complete-word; print "\nDONE"; exit }
+            zle -N finish
+            bindkey "^I" finish
+            print READY'
+        zmodload zsh/zpty
+        zpty shell zsh -f -i
+        zpty -w shell 'eval $SETUP'
+        zpty -r shell output '*READY*'
+        zpty -w -n shell "$1"$'\t'
+        zpty -r shell output '*DONE*'
+        zpty -d shell
+        print -rl -- ${(ou)${(M)${(f)output//$'\r'}:#OFFER *}#OFFER })"_s;
     return shellOutputLines(
-        u"zsh"_s, {u"-f"_s, u"-c"_s, script, packagingFile(u"completion/_"_s + program), verb});
+        u"zsh"_s, {u"-f"_s, u"-c"_s, script, generatedFile({}), line.join(u' ')},
+                   folder);
 }
 
 } // namespace das::test

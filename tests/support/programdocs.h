@@ -8,7 +8,7 @@
 
 namespace das::test {
 
-/// Returns the source of packaging/man/NAME.1, with escaped hyphens replaced by plain hyphens.
+/// Returns the source of the generated man page NAME.1, with plain dashes and without font changes.
 QString manPage(const QString &name);
 
 /// Returns the man page section that starts with the heading `title`, or an empty string.
@@ -20,16 +20,11 @@ QSet<QString> optionsIn(const QString &text);
 /// Returns the long options that `command` accepts.
 QSet<QString> optionsOf(const Command &command);
 
-/// Returns the shell's completions for the last word of `line`, which starts with the program name.
-/// The shell runs in `folder`, with `path` prepended to PATH. For Bash, "=" must be a separate
-/// word.
-QStringList completedByBash(const QStringList &line, const QString &folder = {},
-                            const QString &path = {});
-QStringList completedByFish(const QStringList &line, const QString &folder = {},
-                            const QString &path = {});
-
-/// Returns the specifications that the zsh completion of `program` defines for the arguments of
-/// `verb`, or for the first argument if `verb` is empty.
-QStringList zshSpecifications(const QString &program, const QString &verb = {});
+/// Each function returns what its shell offers for the last word of `line`, whose first word is the
+/// program. The shell runs in `folder`. For bash, pass "=" as a word of its own.
+QStringList completedByBash(const QStringList &line, const QString &folder = {});
+QStringList completedByFish(const QStringList &line, const QString &folder = {});
+/// The words are sorted, and lack the part before the last "=" or ",".
+QStringList completedByZsh(const QStringList &line, const QString &folder = {});
 
 } // namespace das::test

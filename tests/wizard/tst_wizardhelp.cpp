@@ -86,7 +86,8 @@ void TestWizardHelp::man_page_lists_all_options_and_pages()
 {
     const QString page = manPage(kProgram);
     QCOMPARE(optionsIn(page), m_options);
-    static const QRegularExpression row(u"^\\.B ([a-z-]+)$"_s, QRegularExpression::MultilineOption);
+    static const QRegularExpression row(u"^\\.TP\n([a-z-]+)$"_s,
+                                        QRegularExpression::MultilineOption);
     QStringList ids;
     for (const auto &match : row.globalMatch(manSection(page, u".SH PAGES"_s)))
         ids.append(match.captured(1));
@@ -105,10 +106,8 @@ void TestWizardHelp::shells_complete_all_options_and_pages()
     QCOMPARE(sorted(completedByFish({kProgram, u"--page"_s, {}})), sorted(pageIds()));
 
     DAS_NEEDS_PROGRAM("zsh");
-    const QString specifications = zshSpecifications(kProgram).join(u'\n');
-    QCOMPARE(optionsIn(specifications), m_options);
-    const QString pages = specifications.section(u":page:("_s, 1).section(u')', 0, 0);
-    QCOMPARE(pages.simplified().split(u' '), pageIds());
+    QCOMPARE(optionsIn(completedByZsh({kProgram, u"--"_s}).join(u' ')), m_options);
+    QCOMPARE(completedByZsh({kProgram, u"--page"_s, {}}), sorted(pageIds()));
 }
 
 QTEST_MAIN(TestWizardHelp)

@@ -43,6 +43,14 @@ const StepName &stepNamed(const QString &id)
 
 } // namespace
 
+QStringList stepIds()
+{
+    QStringList ids;
+    for (const StepName &step : kStepNames)
+        ids.append(step.id);
+    return ids;
+}
+
 QString stepTitle(const QString &id)
 {
     return QCoreApplication::translate("das::StepNames", stepNamed(id).title);

@@ -6,6 +6,9 @@ namespace das {
 
 enum class StepSection : quint8 { Plan, Review, Deliver };
 
+/// Returns the IDs of all steps, in their order.
+QStringList stepIds();
+
 /// "Nodes and roles" of "nodes", in the language that the program speaks now.
 QString stepTitle(const QString &id);
 

@@ -1,0 +1,206 @@
+#include "docs/completions.h"
+
+#include "support/literals.h"
+#include "support/shellquote.h"
+
+namespace das {
+
+namespace {
+
+using Kind = Completion::Kind;
+
+/// Returns the first sentence of a help text. Shells show it beside the word that they offer.
+QString firstSentence(const QString &help)
+{
+    const QString sentence = help.section(u". "_s, 0, 0);
+    return sentence.endsWith(u'.') ? sentence.chopped(1) : sentence;
+}
+
+QString quotedWords(QStringList words)
+{
+    for (QString &word : words)
+        word = shellQuoted(word);
+    return words.join(u' ');
+}
+
+/// Returns the call of the template's function that completes a value, or an empty string if there
+/// is nothing to offer. The templates of all shells define the same functions.
+QString completionCall(const Program &program, const Completion &completion)
+{
+    const QString prefix = shellFunctionPrefix(program);
+    switch (completion.kind) {
+    case Kind::File:
+        return prefix + u"_files "_s + completion.suffix;
+    case Kind::Folder:
+        return prefix + u"_folders"_s;
+    case Kind::Choice:
+        return prefix + u"_words "_s + quotedWords(completion.choices());
+    case Kind::ChoiceList:
+        return prefix + u"_list "_s + quotedWords(completion.choices());
+    case Kind::Node:
+        return prefix + u"_nodes"_s;
+    case Kind::NodeFile:
+        return prefix + u"_node_files"_s;
+    case Kind::User:
+        return prefix + u"_users"_s;
+    case Kind::Nothing:
+        break;
+    }
+    return {};
+}
+
+/// Returns the branches of the bash template's `case` for one command. `verb` is the pattern for
+/// the part of the key before the colon.
+QString bashBranches(const Program &program, const QString &verb, const Command &command,
+                     const QList<InfoOption> &infoOptions)
+{
+    const QString branch = u"    %1:%2) %3 ;;\n"_s;
+    QString branches;
+    QStringList names;
+    for (const CommandOption &option : command.options) {
+        const QString name = option.isPositional() ? u"argument"_s : option.name;
+        if (!option.isPositional())
+            names.append(name);
+        if (option.kind != OptionKind::Flag)
+            branches += branch.arg(verb, name, completionCall(program, option.completion));
+    }
+    for (const InfoOption &option : infoOptions)
+        names.append(option.name);
+    const QString offerNames = shellFunctionPrefix(program) + u"_words "_s + quotedWords(names);
+    return branches + branch.arg(verb, u"options"_s, offerNames);
+}
+
+QString zshDescription(const QString &help)
+{
+    QString text = firstSentence(help);
+    for (const QChar special : u"\\[]:"_s)
+        text.replace(special, u"\\"_s + special);
+    return u'[' + text + u']';
+}
+
+/// Returns the specification of an option for zsh's _arguments; see zshcompsys(1).
+QString zshSpecification(const Program &program, const CommandOption &option)
+{
+    // In braces, zsh runs the call as it is. Otherwise it inserts options for compadd.
+    const QString call = completionCall(program, option.completion);
+    const QString action = call.isEmpty() ? QString() : u'{' + call + u'}';
+    if (option.isPositional()) {
+        const QString count = option.kind == OptionKind::List ? u"*"_s : QString();
+        return u"%1:%2:%3"_s.arg(count, option.name, action);
+    }
+    const QString description = zshDescription(option.help);
+    if (option.kind == OptionKind::Flag)
+        return option.name + description;
+    const QString form =
+        option.kind == OptionKind::Several ? u"*%1%2:*-*:%3:%4"_s : u"%1=%2:%3:%4"_s;
+    return form.arg(option.name, description, option.value, action);
+}
+
+/// Returns the arguments of zsh's _arguments for one command, each on a continuation line.
+QString zshArguments(const Program &program, const Command &command,
+                     const QList<InfoOption> &infoOptions)
+{
+    QStringList specifications;
+    for (const InfoOption &option : infoOptions) {
+        for (const QString &name : {option.shortName, option.name}) {
+            if (!name.isEmpty())
+                specifications.append(u"(- *)"_s + name + zshDescription(option.help));
+        }
+    }
+    for (const CommandOption &option : command.options)
+        specifications.append(zshSpecification(program, option));
+    QString arguments;
+    for (const QString &specification : specifications)
+        arguments += u" \\\n    "_s + shellQuoted(specification);
+    return arguments;
+}
+
+/// Returns fish's rules for one command. `complete` is the start of each rule.
+QString fishCommandRules(const Program &program, const QString &complete, const Command &command,
+                         const QList<InfoOption> &infoOptions)
+{
+    QString rules;
+    for (const InfoOption &option : infoOptions) {
+        rules += complete + u" -l "_s + option.name.sliced(2);
+        if (!option.shortName.isEmpty())
+            rules += u" -s "_s + option.shortName.sliced(1);
+        rules += u" -d "_s + shellQuoted(firstSentence(option.help)) + u'\n';
+    }
+    for (const CommandOption &option : command.options) {
+        rules += complete;
+        if (!option.isPositional()) {
+            rules += u" -l "_s + option.name.sliced(2);
+            rules += option.kind == OptionKind::Flag ? u""_s : u" -x"_s;
+            rules += u" -d "_s + shellQuoted(firstSentence(option.help));
+        }
+        if (const QString call = completionCall(program, option.completion); !call.isEmpty())
+            rules += u" -k -a "_s + shellQuoted(u'(' + call + u')');
+        rules += u'\n';
+    }
+    return rules;
+}
+
+} // namespace
+
+QString bashRules(const Program &program)
+{
+    if (program.verbs.isEmpty())
+        return bashBranches(program, u"*"_s, program.command, program.infoOptions);
+    QString branches = bashBranches(program, {}, program.command, program.infoOptions);
+    QStringList names;
+    for (const Command &verb : program.verbs) {
+        names.append(verb.name);
+        branches += bashBranches(program, verb.name, verb, program.verbInfoOptions);
+    }
+    return u"    :argument) %1_words %2 ;;\n"_s.arg(shellFunctionPrefix(program),
+                                                    quotedWords(names)) +
+           branches;
+}
+
+QString zshRules(const Program &program)
+{
+    const QString arguments = zshArguments(program, program.command, program.infoOptions);
+    if (program.verbs.isEmpty())
+        return u"_arguments"_s + arguments + u'\n';
+    QString verbs;
+    QString branches;
+    for (const Command &verb : program.verbs) {
+        verbs += u"    "_s + shellQuoted(verb.name + u':' + verb.description) + u'\n';
+        branches += u"arguments:%1) _arguments%2 ;;\n"_s.arg(
+            verb.name, zshArguments(program, verb, program.verbInfoOptions));
+    }
+    return uR"(local curcontext=$curcontext state line
+local -a verbs=(
+%1)
+_arguments -C%2 \
+    '1:verb:->verb' '*::argument:->arguments' && return
+case $state:$words[1] in
+verb:*) _describe verb verbs ;;
+%3esac
+)"_s.arg(verbs, arguments, branches);
+}
+
+QString fishRules(const Program &program)
+{
+    const QString complete = u"complete -c "_s + program.command.name;
+    if (program.verbs.isEmpty())
+        return fishCommandRules(program, complete, program.command, program.infoOptions);
+    const auto completeAfter = [&](const QString &verb) {
+        return complete + u" -n \"%1_verb_is '%2'\""_s.arg(shellFunctionPrefix(program), verb);
+    };
+    QString rules =
+        fishCommandRules(program, completeAfter({}), program.command, program.infoOptions);
+    for (const Command &verb : program.verbs) {
+        rules += u"\n%1 -a %2 -d %3\n"_s.arg(completeAfter({}), verb.name,
+                                             shellQuoted(verb.description));
+        rules += fishCommandRules(program, completeAfter(verb.name), verb, program.verbInfoOptions);
+    }
+    return rules;
+}
+
+QString shellFunctionPrefix(const Program &program)
+{
+    return u'_' + QString(program.command.name).replace(u'-', u'_');
+}
+
+} // namespace das

@@ -1,0 +1,128 @@
+// Writes the man pages and the shell completions of both programs. It runs during the build and is
+// not installed. It loads no translation and reads no clock, so its output is reproducible.
+//
+// Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER
+
+#include "cli/commands.h"
+#include "docs/completions.h"
+#include "docs/manpage.h"
+#include "steps/stepnames.h"
+#include "support/fileio.h"
+#include "wizardcommand.h"
+
+#include <QCoreApplication>
+#include <QSaveFile>
+#include <QTextStream>
+
+namespace das {
+
+namespace {
+
+/// A file that is made by replacing the placeholders in a template.
+struct Document {
+    QString fileName;
+    QString templateName;
+    /// The text for each placeholder, by name. A template writes the placeholder as @NAME@.
+    QMap<QString, QString> texts;
+};
+
+const InfoOption kHelpOption{u"--help"_s, u"-h"_s, u"Prints the help"_s};
+
+Program commandLineProgram()
+{
+    Command command;
+    command.name = u"das-setup"_s;
+    return {.command = command,
+            .infoOptions = {kHelpOption, {u"--version"_s, {}, u"Prints the version"_s}},
+            .verbs = commands(),
+            .verbInfoOptions = {kHelpOption}};
+}
+
+Program wizardProgram()
+{
+    return {.command = wizardCommand(),
+            .infoOptions = {kHelpOption,
+                            {u"--help-all"_s, {}, u"Prints the help with the options of Qt"_s},
+                            {u"--version"_s, u"-v"_s, u"Prints the version"_s}}};
+}
+
+Document commandLineManPage(const Program &program)
+{
+    return {u"das-setup.1"_s,
+            u"das-setup.1.in"_s,
+            {{u"OPTIONS"_s, manOptions(program)},
+             {u"VERBS"_s, manVerbs(program)},
+             {u"ENVIRONMENT"_s, manList(environmentVariables())},
+             {u"EXIT_CODES"_s, manList(exitCodes())},
+             {u"FIRST_STEPS"_s, manList(firstSteps())}}};
+}
+
+Document wizardManPage(const Program &program)
+{
+    QList<HelpRow> pages;
+    for (const QString &id : stepIds())
+        pages.append({id, stepTitle(id)});
+    return {u"das-setup-wizard.1"_s,
+            u"das-setup-wizard.1.in"_s,
+            {{u"SYNOPSIS"_s, manSynopsis(program)},
+             {u"OPTIONS"_s, manOptions(program)},
+             {u"PAGES"_s, manList(pages)},
+             {u"EXAMPLES"_s, manExamples(program.command.examples)}}};
+}
+
+/// The file names are those under which each shell looks for the completion of a program.
+QList<Document> completions(const Program &program)
+{
+    const QString name = program.command.name;
+    const auto texts = [&](const QString &rules) {
+        return QMap<QString, QString>{
+            {u"PROGRAM"_s, name}, {u"PREFIX"_s, shellFunctionPrefix(program)}, {u"RULES"_s, rules}};
+    };
+    return {{name, u"completion.bash.in"_s, texts(bashRules(program))},
+            {u'_' + name, u"completion.zsh.in"_s, texts(zshRules(program))},
+            {name + u".fish"_s, u"completion.fish.in"_s, texts(fishRules(program))}};
+}
+
+Result<> writeDocument(const Document &document, const QString &templateFolder,
+                       const QString &outputFolder)
+{
+    const Result<QByteArray> source = readFile(templateFolder + u'/' + document.templateName);
+    if (!source)
+        return tl::unexpected(source.error());
+    QString content = QString::fromUtf8(*source);
+    for (const auto &[name, text] : document.texts.asKeyValueRange()) {
+        // The line of the placeholder has its own line break.
+        content.replace(u'@' + name + u'@', text.endsWith(u'\n') ? text.chopped(1) : text);
+    }
+    QSaveFile file(outputFolder + u'/' + document.fileName);
+    if (!file.open(QIODevice::WriteOnly) || file.write(content.toUtf8()) < 0 || !file.commit())
+        return fail(file.errorString(), file.fileName());
+    return {};
+}
+
+Result<> writeDocuments(const QStringList &arguments)
+{
+    if (arguments.size() != 3)
+        return fail(u"Usage: generate-docs TEMPLATE_FOLDER OUTPUT_FOLDER"_s);
+    const Program commandLine = commandLineProgram();
+    const Program wizard = wizardProgram();
+    const QList<Document> manPages{commandLineManPage(commandLine), wizardManPage(wizard)};
+    for (const Document &document : manPages + completions(commandLine) + completions(wizard)) {
+        if (Result<> written = writeDocument(document, arguments[1], arguments[2]); !written)
+            return written;
+    }
+    return {};
+}
+
+} // namespace
+
+} // namespace das
+
+int main(int argc, char *argv[])
+{
+    const QCoreApplication application(argc, argv);
+    const das::Result<> written = das::writeDocuments(QCoreApplication::arguments());
+    if (!written)
+        QTextStream(stderr) << written.error().text() << Qt::endl;
+    return written ? EXIT_SUCCESS : EXIT_FAILURE;
+}

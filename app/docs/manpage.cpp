@@ -1,0 +1,79 @@
+#include "docs/manpage.h"
+
+#include <QRegularExpression>
+
+namespace das {
+
+namespace {
+
+/// Returns `text` as one line of roff. A part in `backticks` becomes bold.
+QString roffLine(QString text)
+{
+    static const QRegularExpression code(u"`([^`]*)`"_s);
+    text.replace(u'\\', uR"(\e)"_s).replace(u'-', uR"(\-)"_s).replace(code, uR"(\fB\1\fR)"_s);
+    // A line that begins with a full stop or an apostrophe would be a request.
+    const bool isRequest = text.startsWith(u'.') || text.startsWith(u'\'');
+    return (isRequest ? uR"(\&)"_s : QString()) + text + u'\n';
+}
+
+QString boldLine(const QString &text)
+{
+    return roffLine(u'`' + text + u'`');
+}
+
+QList<HelpRow> optionRows(const Command &command)
+{
+    QList<HelpRow> rows;
+    for (const CommandOption &option : command.options)
+        rows.append(optionRow(option));
+    return rows;
+}
+
+} // namespace
+
+QString manSynopsis(const Program &program)
+{
+    return boldLine(program.command.name) + roffLine(argumentsOf(program.command).trimmed());
+}
+
+QString manOptions(const Program &program)
+{
+    QList<HelpRow> rows = optionRows(program.command);
+    for (const InfoOption &option : program.infoOptions) {
+        const QString prefix = option.shortName.isEmpty() ? QString() : option.shortName + u", "_s;
+        rows.append({prefix + option.name, option.help});
+    }
+    return manList(rows);
+}
+
+QString manVerbs(const Program &program)
+{
+    QString lines;
+    for (const Command &verb : program.verbs) {
+        lines += u".SS "_s + roffLine(verb.name) + boldLine(synopsisOf(verb));
+        lines += u".PP\n"_s + roffLine(verb.description + u'.');
+        if (!verb.details.isEmpty())
+            lines += roffLine(verb.details);
+        lines += manList(optionRows(verb));
+        lines += u".PP\nFor example:\n.RS\n"_s + manExamples(verb.examples) + u".RE\n"_s;
+    }
+    return lines;
+}
+
+QString manList(const QList<HelpRow> &rows)
+{
+    QString lines;
+    for (const HelpRow &row : rows)
+        lines += u".TP\n"_s + boldLine(row.name) + roffLine(row.text);
+    return lines;
+}
+
+QString manExamples(const QStringList &calls)
+{
+    QString lines = u".EX\n"_s;
+    for (const QString &call : calls)
+        lines += roffLine(call);
+    return lines + u".EE\n"_s;
+}
+
+} // namespace das

@@ -1,0 +1,27 @@
+#include "wizardcommand.h"
+
+#include "steps/stepnames.h"
+#include "support/text.h"
+
+namespace das {
+
+Command wizardCommand()
+{
+    return {
+        u"das-setup-wizard"_s,
+        Text::tr("Sets up a cluster of WSO2 DAS or EI Analytics."),
+        {},
+        {u"das-setup-wizard orders.dasplan"_s, u"das-setup-wizard orders.dasplan --page topology"_s,
+         u"das-setup-wizard orders.dasplan --screenshots pictures"_s},
+        {{u"--page"_s, OptionKind::Text, Text::tr("Page to open: %1.").arg(stepIds().join(u", "_s)),
+          u"ID"_s, Completion::oneOf(stepIds)},
+         {u"--screenshots"_s, OptionKind::Text,
+          Text::tr("Saves a picture of every page and exits."), u"DIR"_s, Completion::folder()},
+         {u"PLAN"_s,
+          OptionKind::Text,
+          Text::tr("Plan to open."),
+          {},
+          Completion::file(u"dasplan"_s)}}};
+}
+
+} // namespace das
