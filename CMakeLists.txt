@@ -19,7 +19,7 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
 endif()
 
-# Hardening of what is shipped. Position independent executables are what Qt asks for in every build.
+# Release builds are hardened. Qt requires position-independent code in every build type.
 include(CheckPIESupported)
 check_pie_supported()
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
@@ -27,30 +27,30 @@ set(DAS_HARDENED $<CONFIG:Release,RelWithDebInfo>)
 add_compile_options($<${DAS_HARDENED}:-U_FORTIFY_SOURCE> $<${DAS_HARDENED}:-D_FORTIFY_SOURCE=3>
                     $<${DAS_HARDENED}:-fstack-protector-strong> $<${DAS_HARDENED}:-fstack-clash-protection>)
 add_link_options($<${DAS_HARDENED}:LINKER:-z,relro,-z,now>)
-# Where it was built does not show in what is shipped.
+# Keep the path of the source folder out of the released programs, so that builds are reproducible.
 add_compile_options($<${DAS_HARDENED}:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Concurrent Core Network Sql Xml)
 find_package(PkgConfig REQUIRED)
 include(GNUInstallDirs)
 qt_standard_project_setup()
-set(CMAKE_AUTOMOC OFF) # on in the folders that have QObjects
+set(CMAKE_AUTOMOC OFF) # Only the folders that contain QObject classes turn it on.
 set(CMAKE_AUTOUIC OFF)
 
-# Warnings, definitions and sanitizers of every target; linked PRIVATE.
+# Every target links this library privately to get the common warnings, definitions and sanitizers.
 add_library(das_options INTERFACE)
 target_compile_options(das_options INTERFACE
     -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-qual
-    $<$<VERSION_LESS:${Qt6_VERSION},6.5>:-Wconversion> # QTRY_COMPARE() and its like convert in newer ones
+    $<$<VERSION_LESS:${Qt6_VERSION},6.5>:-Wconversion> # Macros such as QTRY_COMPARE() trigger this warning since Qt 6.5.
     $<${DAS_HARDENED}:-Wdate-time>
-    # GCC takes what is compiled with others for a header.
+    # In a unity build, GCC treats each included source as a header and warns about types in anonymous namespaces.
     $<$<AND:$<BOOL:${CMAKE_UNITY_BUILD}>,$<CXX_COMPILER_ID:GNU>>:-Wno-subobject-linkage>
     $<$<BOOL:${DAS_WERROR}>:-Werror>)
 target_compile_definitions(das_options INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CAST_FROM_BYTEARRAY QT_NO_URL_CAST_FROM_STRING
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_NO_FOREACH QT_STRICT_ITERATORS)
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
-    # What replaces it may be missing in the oldest Qt that we build with.
+    # Do not warn about functions deprecated after Qt 6.4, because their replacements may be missing in Qt 6.4.
     target_compile_definitions(das_options INTERFACE QT_WARN_DEPRECATED_UP_TO=0x060400)
 endif()
 if(DAS_SANITIZE)
@@ -62,7 +62,7 @@ if(DAS_FUZZ)
     target_compile_options(das_options INTERFACE -fsanitize=fuzzer-no-link)
 endif()
 
-set(DAS_DOCS_DIR ${PROJECT_BINARY_DIR}/docs) # the generated man pages and shell completions
+set(DAS_DOCS_DIR ${PROJECT_BINARY_DIR}/docs) # The folder for the generated man pages and shell completions.
 
 add_subdirectory(resources)
 add_subdirectory(translations)

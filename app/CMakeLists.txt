@@ -1,6 +1,6 @@
 find_package(CLI11 REQUIRED)
 
-# The verbs are a library so that tests call runCli() in-process.
+# The commands are built as a library, so that tests can call runCli() without starting a process.
 add_library(das_cli STATIC
     cli/ansiblecommand.cpp
     cli/applycommand.cpp

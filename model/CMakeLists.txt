@@ -166,7 +166,8 @@ set(sources
     rollout/runfolder.cpp
 )
 
-# Each folder is a library, das_<folder>, that links those before it: so a test builds only what it tests.
+# Each folder becomes a library das_<folder> that links the libraries of the folders listed before it.
+# A test therefore builds only the folders that it needs.
 set(folders ${sources})
 list(TRANSFORM folders REPLACE "/.*" "")
 list(REMOVE_DUPLICATES folders)
@@ -186,7 +187,7 @@ foreach(folder IN LISTS folders)
     endif()
     set(below das_${folder})
 endforeach()
-add_library(das_model INTERFACE) # all of them
+add_library(das_model INTERFACE) # Links the libraries of all folders.
 target_link_libraries(das_model INTERFACE ${below})
 set(DAS_MODEL_FOLDERS ${folders} PARENT_SCOPE)
 
@@ -199,7 +200,8 @@ target_link_libraries(das_export PRIVATE yaml-cpp)
 target_link_libraries(das_rollout PRIVATE yaml-cpp)
 
 if(DAS_SANITIZE MATCHES "undefined")
-    # RapidJSON 1.1.0 adds to null pointers of empty stacks, and reads 0e40 with the leading zeros of 0.
+    # RapidJSON 1.1.0 triggers the undefined-behaviour sanitizer in its own code, for example by adding an offset to
+    # the null pointer of an empty stack.
     set_source_files_properties(plan/jsontree.cpp plan/planjsonwriter.cpp PROPERTIES
         COMPILE_OPTIONS -fno-sanitize=undefined SKIP_PRECOMPILE_HEADERS ON)
 endif()

@@ -1,11 +1,12 @@
-# What is installed beside the programs, and the packages: cpack makes them, packaging/package.sh the Debian ones.
-set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # what is not packed need not be built
+# Installs the documentation and desktop files, and configures CPack. packaging/package.sh builds the Debian packages.
+set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # Packaging must not build the tests.
 set(desktop ${CMAKE_CURRENT_SOURCE_DIR}/desktop)
 
 # The programs use the libraries of the system.
 set_target_properties(das-setup das-setup-wizard PROPERTIES INSTALL_RPATH "")
 
-# das_install_gz(FOLDER COMPONENT FILE...): compressed, without name and time.
+# das_install_gz(FOLDER COMPONENT FILE...) installs gzip-compressed copies of the files into FOLDER. The copies contain
+# no file name or timestamp, so the packages are reproducible.
 function(das_install_gz folder component)
     foreach(file IN LISTS ARGN)
         get_filename_component(name ${file} NAME)
@@ -63,15 +64,15 @@ connections, shows every line that will change, and deploys over SSH or
 creates a bundle for each node.")
 
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
-set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS "libqt6sql6-odbc, libqt6sql6-psql, tdsodbc") # for tests of SQL Server and PostgreSQL
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS "libqt6sql6-odbc, libqt6sql6-psql, tdsodbc") # The connection tests for SQL Server and PostgreSQL need these drivers.
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, ansible-core, default-jre-headless, libsecret-1-0")
 set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${about}
 
 This package contains the command line, which needs no display.")
 
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_NAME das-setup-wizard)
-set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # it contains the helper programs
-# The key ring is loaded when it is used; without the Wayland plugin Qt shows the window through Xwayland.
+set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_DEPENDS "das-setup (= ${PROJECT_VERSION})") # That package contains the helper programs.
+# libsecret is loaded only when the keyring is used. Without qt6-wayland, Qt shows the window through Xwayland.
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_PACKAGE_RECOMMENDS "libsecret-1-0, qt6-translations-l10n, qt6-wayland")
 set(CPACK_DEBIAN_DAS-SETUP-WIZARD_DESCRIPTION "${about}
 

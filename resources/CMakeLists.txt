@@ -1,10 +1,11 @@
-# Data compiled into the programs. Only data is globbed: adding a profile is adding its file.
-# The library is static, so whoever reads from it first calls Q_INIT_RESOURCE with the name given here.
+# This library contains the data files that are compiled into the programs. The files are found by pattern, so a new
+# profile needs no change here. Because the library is static, code must call Q_INIT_RESOURCE(NAME) before it reads a file.
 add_library(das_resources STATIC)
 target_link_libraries(das_resources PUBLIC Qt6::Core)
-set_target_properties(das_resources PROPERTIES UNITY_BUILD OFF) # what rcc writes has the same names each time
+set_target_properties(das_resources PROPERTIES UNITY_BUILD OFF) # All sources that rcc generates define the same static names.
 
-# das_add_data(TARGET NAME FOLDER FILE...): the files as :/das/<path below FOLDER>.
+# das_add_data(TARGET NAME FOLDER FILE...) compiles the files into TARGET as the resource NAME. Each file is then
+# available as :/das/<path relative to FOLDER>.
 function(das_add_data target name folder)
     set(qrc ${CMAKE_CURRENT_BINARY_DIR}/${name}.qrc)
     set(content "<RCC><qresource prefix=\"/das\">\n")
@@ -14,7 +15,7 @@ function(das_add_data target name folder)
     endforeach()
     string(APPEND content "</qresource></RCC>\n")
     file(CONFIGURE OUTPUT ${qrc} CONTENT "${content}" @ONLY)
-    # Format 1 lacks the files' times, so that a checkout of the same files builds the same.
+    # Resource format 1 has no modification times, so every checkout of a commit builds the same program.
     add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/qrc_${name}.cpp
         COMMAND Qt6::rcc --name ${name} --no-zstd --format-version 1 --output ${CMAKE_CURRENT_BINARY_DIR}/qrc_${name}.cpp ${qrc}
         DEPENDS ${qrc} ${ARGN} VERBATIM)

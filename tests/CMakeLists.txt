@@ -1,11 +1,11 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS DBus Network Test)
 find_package(yaml-cpp REQUIRED)
 
-# Tests need not be fast: so they compile faster. The programs and their libraries are as they are shipped.
-# SHELL: keeps the second option, which stands before the definition, too.
+# The tests are compiled without optimization and hardening to save build time. The code under test keeps its release flags.
+# The prefix SHELL: stops CMake from dropping -U_FORTIFY_SOURCE as a duplicate of the earlier option.
 add_compile_options("$<${DAS_HARDENED}:SHELL:-O0 -U_FORTIFY_SOURCE -fno-stack-protector -fno-stack-clash-protection>")
 
-# Each test links most of the program: gold does that in a third of the time.
+# Each test links most of the program. The gold linker needs a third of the default linker's time for that.
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=gold DAS_HAS_GOLD)
 if(DAS_HAS_GOLD AND NOT DAS_SANITIZE)
@@ -17,18 +17,18 @@ if(DAS_FUZZ)
     add_subdirectory(fuzz)
 endif()
 
-# What every test includes, compiled once; its definitions may be no more than those of each test.
+# These headers are precompiled once for all tests. The precompiled header must not use a definition that a test lacks.
 set(DAS_TEST_HEADERS
     <QByteArray> <QDir> <QFile> <QHash> <QJsonArray> <QJsonDocument> <QJsonObject> <QList> <QProcess>
     <QRegularExpression> <QString> <QStringList> <QTemporaryDir> <QTest> <algorithm> <functional> <memory> <optional>)
-# As libraries are: the programs here use headers that were precompiled for one.
+# The test programs reuse a header that was precompiled for a library, so they need the same -fPIC option.
 add_compile_options(-fPIC)
 add_library(das_testheaders STATIC support/treesnapshot.cpp)
 target_include_directories(das_testheaders PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_testheaders PUBLIC Qt6::Network Qt6::Test PRIVATE das_options)
 target_precompile_headers(das_testheaders PRIVATE ${DAS_TEST_HEADERS})
 
-# Needs no part of the program.
+# Test helpers that do not depend on any part of DAS Setup.
 add_library(das_testbase STATIC
     support/faultserver.cpp
     support/ownnetwork.cpp
@@ -41,7 +41,7 @@ target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE das_options)
 target_compile_definitions(das_testbase PRIVATE
     DAS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DAS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 
-# Documents, packs and homes, with all of the model and what opens zips.
+# Test helpers for documents, product packs and installation folders.
 add_library(das_testpacks STATIC
     support/editcase.cpp
     support/editlaws.cpp
@@ -57,7 +57,7 @@ add_library(das_testpacks STATIC
 )
 target_link_libraries(das_testpacks PUBLIC das_model das_testbase PRIVATE Qt6::Xml das_options)
 
-# The command line.
+# Test helpers that run the command line.
 add_library(das_testcli STATIC
     support/clirun.cpp
     support/leakhunt.cpp
@@ -67,7 +67,7 @@ add_library(das_testcli STATIC
 )
 target_link_libraries(das_testcli PUBLIC das_cli das_testpacks PRIVATE das_options)
 
-# Servers, real and faked.
+# Test helpers that start real or simulated servers.
 add_library(das_testservers STATIC
     support/cutproxy.cpp
     support/fakenamenode.cpp
@@ -86,21 +86,21 @@ foreach(library das_testbase das_testpacks das_testcli das_testservers)
     target_precompile_headers(${library} REUSE_FROM das_testheaders)
 endforeach()
 
-# Those that packaging/test.sh runs.
+# This target builds the tests that packaging/test.sh runs.
 add_custom_target(das_quick_tests)
-# For the sanitizers: tests of the model, and of what threads share.
+# These targets build the tests for the address sanitizer and for the thread sanitizer.
 add_custom_target(das_unit_tests)
 add_custom_target(das_thread_tests)
 
-# das_add_test(FOLDER/tst_x [LIBRARY...] [LABELS label...]) builds FOLDER/tst_x.cpp with the library that it tests, or with
-# all but the wizard, and runs it.
+# das_add_test(FOLDER/tst_x [LIBRARY...] [LABELS label...]) builds FOLDER/tst_x.cpp and registers it with CTest.
+# Without a LIBRARY argument, the test links everything except the wizard.
 function(das_add_test path)
     cmake_parse_arguments(arg "" "" "LABELS" ${ARGN})
     get_filename_component(name ${path} NAME)
     if(NOT arg_UNPARSED_ARGUMENTS)
         set(arg_UNPARSED_ARGUMENTS das_testservers)
     endif()
-    qt_generate_moc(${path}.cpp ${name}.moc) # AUTOMOC would start another program and compile another file for each
+    qt_generate_moc(${path}.cpp ${name}.moc) # This builds faster than AUTOMOC, which compiles an extra file for each test.
     add_executable(${name} ${path}.cpp ${name}.moc)
     target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
     target_link_libraries(${name} PRIVATE ${arg_UNPARSED_ARGUMENTS} das_testbase das_options)
@@ -132,7 +132,7 @@ function(das_add_test path)
                          ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;DBUS_SESSION_BUS_ADDRESS=disabled:;QTEST_FUNCTION_TIMEOUT=${seconds}000")
 endfunction()
 
-# das_add_gui_test(wizard/tst_x [LABELS label...]): the same, with the wizard.
+# Test helpers that operate the window. das_add_gui_test() below is das_add_test() with these helpers and the wizard.
 add_library(das_guitestsupport STATIC
     support/person.cpp
     support/typist.cpp
@@ -151,7 +151,7 @@ function(das_add_gui_test path)
     das_add_test(${path} das_guitestsupport das_english ${ARGN})
 endfunction()
 
-# realcluster/run.py starts it, beside its hosts.
+# CTest does not run this test, because it needs real hosts. The scripts in realcluster/ create the hosts and start it.
 das_add_gui_test(realcluster/firsthour LABELS gui slow)
 set_tests_properties(firsthour PROPERTIES DISABLED ON)
 
@@ -182,7 +182,7 @@ das_add_gui_test(wizard/tst_plansession LABELS gui)
 das_add_gui_test(wizard/tst_rememberedpasswords LABELS gui)
 das_add_gui_test(wizard/tst_packchoice LABELS gui threads)
 das_add_gui_test(wizard/tst_readcluster LABELS gui threads)
-# Not for the thread sanitizer: clang 14 has one that breaks where a thread starts a program.
+# This test has no "threads" label, because the thread sanitizer of clang 14 does not support the way it runs programs.
 das_add_gui_test(wizard/tst_rollouttarget LABELS gui)
 das_add_gui_test(wizard/tst_screenreader LABELS gui)
 das_add_gui_test(wizard/tst_setupwizard LABELS gui)
@@ -202,7 +202,7 @@ das_add_test(cli/tst_applycommand das_testcli LABELS cli)
 das_add_test(cli/tst_bundlecommand das_testcli LABELS cli)
 das_add_test(cli/tst_checkcommand das_testcli LABELS cli)
 das_add_test(cli/tst_completion das_testcli LABELS cli)
-# broad: the same work over again for every product.
+# The label "broad" marks a test that repeats the same work for every product.
 das_add_test(cli/tst_everyproduct das_testcli LABELS cli broad)
 das_add_test(cli/tst_goldens das_testcli LABELS cli broad)
 das_add_test(cli/tst_help das_testcli LABELS cli)
@@ -316,7 +316,7 @@ das_add_test(servers/tst_windowrollout das_guitestsupport das_english das_testse
 das_add_test(servers/tst_svnprobe das_testservers LABELS server)
 das_add_test(servers/tst_zookeeperprobe das_testservers LABELS server)
 
-# The Python of the playbooks, as Ansible runs it.
+# These tests run the Python code of the Ansible playbooks.
 foreach(name tst_memory tst_modules)
     add_test(NAME ${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/ansible/${name}.py
                                   ${PROJECT_SOURCE_DIR}/resources/ansible)
@@ -337,5 +337,5 @@ target_compile_definitions(tst_screenreader PRIVATE DAS_WIZARD_PROGRAM="$<TARGET
 add_dependencies(tst_screenreader das-setup-wizard)
 # It must operate the window before its connection tests time out, so nothing else may run beside it.
 set_tests_properties(tst_testall PROPERTIES RUN_SERIAL ON)
-# Its hosts would find the servers of other tests.
+# This test must run alone, because its hosts would otherwise discover the servers of other tests.
 set_tests_properties(tst_remoteimport PROPERTIES RUN_SERIAL ON)

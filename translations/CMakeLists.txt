@@ -1,6 +1,7 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS LinguistTools)
 
-# Compiled into the programs. A language is its file here and a line in model/support/languages.cpp.
+# The translations are compiled into the programs. To add a language, add its .ts file here and list it in
+# model/support/languages.cpp.
 add_library(das_translations STATIC)
 target_link_libraries(das_translations PUBLIC Qt6::Core)
 file(GLOB sources CONFIGURE_DEPENDS *.ts)

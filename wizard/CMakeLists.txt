@@ -2,7 +2,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg)
 
 set(CMAKE_AUTOMOC ON)
 
-# The only user of Widgets.
+# The wizard is the only library that depends on Qt Widgets.
 add_library(das_wizard STATIC
     connections/connectionpanel.cpp
     connections/connectionresults.cpp

@@ -57,7 +57,7 @@ add_library(das_probe STATIC
     svn/svntunnel.cpp
     svn/svnurl.cpp
 )
-# The pkg-config file of libsvn_subr names the development files of libraries that only it needs.
+# libsvn_subr is linked by name, because its pkg-config file requires development packages that we do not need.
 target_link_libraries(das_probe PUBLIC das_model PRIVATE das_options das_wire das_zookeeper
                       Qt6::Concurrent Qt6::Network PkgConfig::LIBMARIADB PkgConfig::LIBSVN_RA svn_subr-1)
 target_precompile_headers(das_probe PRIVATE
@@ -77,7 +77,7 @@ set_target_properties(das-sql PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${helper_build
 add_dependencies(das_probe das-sql)
 install(TARGETS das-sql DESTINATION ${helper_install_dir} COMPONENT das-setup)
 
-# Tries the plan's own JDBC driver where Java is found; without a JDK here that test is left out.
+# This Java class tests the plan's JDBC driver. If no JDK is installed at build time, the programs omit that test.
 find_package(Java 1.8 QUIET COMPONENTS Development)
 if(Java_FOUND)
     add_custom_command(OUTPUT ${helper_build_dir}/DasSetupJdbc.class DEPENDS jdbc/DasSetupJdbc.java

@@ -1,4 +1,5 @@
-# Prints what the programs cost; bench.py compares with another build, too. Not part of the tests: build it as release.
+# The target "bench" prints the time and memory that the programs need. It is not a test; use it with the release preset.
+# To compare two builds, run bench.py directly.
 add_custom_target(bench
     COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3 ${CMAKE_CURRENT_SOURCE_DIR}/bench.py $<TARGET_FILE:das-setup>
             --typing $<TARGET_FILE:das_typing>
@@ -8,4 +9,4 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 
 add_executable(das_typing EXCLUDE_FROM_ALL typing.cpp)
 target_link_libraries(das_typing PRIVATE das_wizard das_resources das_options)
-set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # from where it finds the helper programs
+set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # The helper programs are found relative to this folder.

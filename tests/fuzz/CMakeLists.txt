@@ -1,4 +1,4 @@
-# Each input that is found to be wrong becomes a test of its own; packaging/fuzz.sh runs the targets.
+# packaging/fuzz.sh runs these fuzz targets. When a target finds a fault in our code, add a regular test for that fault.
 add_custom_target(das_fuzz)
 
 add_library(das_fuzzsupport STATIC editinput.cpp)

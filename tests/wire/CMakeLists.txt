@@ -1,4 +1,4 @@
-# Code that protoc makes for the fake NameNode: without our warnings, its headers as system headers.
+# Builds the code that protoc generates for the simulated NameNode. Our warnings do not apply to it.
 find_package(Protobuf REQUIRED)
 
 add_library(das_testwire STATIC

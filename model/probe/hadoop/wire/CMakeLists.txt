@@ -1,4 +1,4 @@
-# Code that protoc makes from the messages here: without our warnings, its headers as system headers.
+# Builds the code that protoc generates from the .proto files in this folder. Our warnings do not apply to it.
 find_package(Protobuf REQUIRED)
 
 add_library(das_wire STATIC
