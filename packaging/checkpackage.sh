@@ -1,17 +1,17 @@
 #!/bin/sh
-# Lints the packages in build/release/packages, the programs in them, and what they install for the desktop.
+# Lints the packages in build/release/packages, their programs, their desktop files, man pages and completions.
 # Usage: sh packaging/checkpackage.sh
 set -eu
 cd "$(dirname "$0")/.."
 
-# The packages are not for Debian's own archive, where a first upload answers a request. Their one Java class serves no
-# other program: it lies beside das-sql, in no jar.
+# Two lintian tags do not apply. The packages are not uploaded to Debian's archive, so there is no bug to close. Their only
+# Java class is a private helper beside das-sql, so it needs no jar.
 lintian --allow-root --fail-on error,warning \
     --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode build/release/packages/*.deb
 
-# Control flow integrity needs start files that have it, which Debian lacks.
+# Control flow protection is not checked, because Debian's C runtime start files are built without it.
 hardening-check --nocfprotection build/release/app/das-setup build/release/app/das-setup-wizard
-# Its one call that could be fortified reads one byte, which the compiler proves to fit.
+# das-sql has no fortified calls: its only candidate reads one byte, and the compiler proves that this byte fits.
 hardening-check --nocfprotection --nofortify build/release/libexec/das-setup/das-sql
 
 version=$(dpkg-deb -f build/release/packages/das-setup_*.deb Version)

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs COMMAND as root in a clean Debian that is removed again. FOLDER is /mnt there, and where COMMAND starts. Keeps what
-# it downloads in ~/.cache/das-setup.
+# Runs COMMAND as root in a temporary, minimal Debian system. FOLDER is mounted there as /mnt, which is also the working
+# directory of COMMAND. Downloads are cached in ~/.cache/das-setup.
 # Usage: sh packaging/cleandebian.sh RELEASE FOLDER COMMAND...
 set -eu
 [ "$(id -u)" -eq 0 ] || exec sudo sh "$0" "$@"
@@ -16,7 +16,7 @@ chmod 755 "$root"
 
 mkdir -p "$cache/archives" "$compiled"
 if [ ! -f "$base" ]; then
-    # shellcheck disable=SC2016 # apt expands it
+    # shellcheck disable=SC2016 # apt expands the placeholders.
     mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian' | head -n 1)
     debootstrap --variant=minbase "$release" "$root" ${mirror:+"$mirror"} >"$cache/$release.log"
     tar -C "$root" -cf "$base.part" .
@@ -24,20 +24,21 @@ if [ ! -f "$base" ]; then
 else
     tar -C "$root" -xf "$base"
 fi
-# Of the machine's own release it gets the same updates: what was compiled here then serves there.
-# shellcheck disable=SC2016 # apt expands it
+# If RELEASE is this computer's release, use the same package sources. The compiler and headers then match, so the
+# results in the compiler cache can be reused.
+# shellcheck disable=SC2016 # apt expands the placeholders.
 apt-get indextargets --format 'deb $(REPO_URI) $(RELEASE) $(COMPONENT)' 'Created-By: Packages' 'Origin: Debian' |
     sort -u | grep " $release" >"$root/etc/apt/sources.list.same" &&
     mv "$root/etc/apt/sources.list.same" "$root/etc/apt/sources.list"
 rm -f "$root/etc/apt/sources.list.same"
 cp /etc/resolv.conf "$root/etc/resolv.conf"
-printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # no package starts a service
+printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # Prevents packages from starting their services.
 chmod 755 "$root/usr/sbin/policy-rc.d"
 echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/fast"
 mkdir "$root/ccache"
 
-# What is mounted and started here ends with these namespaces.
-# shellcheck disable=SC2016 # the inner shell expands it
+# All mounts and processes of the temporary system end together with these namespaces.
+# shellcheck disable=SC2016 # The inner shell expands the variables.
 unshare --mount --pid --fork --kill-child sh -euc '
     root=$1
     mount -t proc proc "$root/proc"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs one fuzz target that is built; says in one line what it did, or everything if an input breaks it.
+# Runs one fuzz target, which must already be built. Prints a one-line summary, or the whole log if the target fails.
 # Usage: sh packaging/fuzztarget.sh SECONDS TARGET
 set -eu
 cd "$(dirname "$0")/.."
@@ -19,12 +19,12 @@ case $target in
 *) format= ;;
 esac
 [ -z "$format" ] || set -- -dict="tests/fuzz/dictionaries/$format.dict" "$@"
-# A short run is the same run each time, so that no one meets what somebody else could have found.
+# A short run uses a fixed seed, so that it does not fail by chance on a fault that is unrelated to the current change.
 [ "$seconds" -gt 10 ] || set -- -seed=1 -runs=2000 "$@"
 if ! "build/asan/tests/fuzz/$target" -max_total_time="$seconds" -timeout=10 -rss_limit_mb=2048 \
     -artifact_prefix="build/fuzz/findings/$target-" -print_final_stats=1 "$@" >"$log" 2>&1; then
     cat "$log"
-    exit 255 # ends xargs
+    exit 255 # This exit code stops xargs in fuzz.sh.
 fi
 runs=$(sed -n 's/^stat::number_of_executed_units: *//p' "$log")
 coverage=$(sed -n 's/.*\(cov: [0-9]*\).*/\1/p' "$log" | tail -n 1)

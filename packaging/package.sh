@@ -9,7 +9,7 @@ install_missing packaging/packages-build
 cmake --preset release
 cmake --build --preset release
 rm -rf build/release/packages
-# The packages of one commit are the same whoever makes them, and when.
+# Use the time of the last commit for all files, so that the packages of a commit are reproducible.
 export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct)}"
 umask 022
 (cd build/release && cpack)

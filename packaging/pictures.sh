@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the pictures of the guide anew, there or in DIR. Needs no display, and the release build.
+# Regenerates the screenshots of the user's guide, or writes them to DIR. It needs the release build, but no display.
 # Usage: sh packaging/pictures.sh [DIR]
 set -eu
 cd "$(dirname "$0")/.."
@@ -8,7 +8,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 build/release/app/das-setup sample --out "$work/sample" >/dev/null
-# As it looks for somebody who never used it.
+# Empty settings folders make the wizard look as it does on its first start.
 XDG_CONFIG_HOME=$work XDG_DATA_HOME=$work LC_ALL=C.UTF-8 LANGUAGE='' QT_QPA_PLATFORM=offscreen DAS_SETUP_PALETTE=light \
     build/release/app/das-setup-wizard "$work/sample/sample.dasplan" --screenshots "$work/pictures"
 

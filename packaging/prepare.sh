@@ -1,14 +1,15 @@
 #!/bin/sh
-# Sourced by the scripts here: installs Debian packages that are missing, and compiles nothing twice.
+# The other scripts in this folder source this file. It configures ccache and provides install_missing.
 
-# What ccache keeps serves any folder with the same sources.
+# These settings let ccache reuse its results in every checkout of the same sources.
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
-# install_missing FILE...: each file lists package names, one a line.
+# install_missing FILE...: installs the Debian packages that the files list, one per line, unless they are installed.
+# Exits with an error if that fails, or if the user is not root and sudo is missing.
 install_missing() {
     missing=
-    # shellcheck disable=SC2013 # one word a line
+    # shellcheck disable=SC2013 # Each line is a single word.
     for package in $(cat "$@"); do
         state=$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null || true)
         [ "$state" = installed ] || missing="$missing $package"
@@ -24,10 +25,10 @@ install_missing() {
     policy=/usr/sbin/policy-rc.d
     [ ! -e "$policy" ] || policy=
     forbid_services
-    # shellcheck disable=SC2086 # a list of words
+    # shellcheck disable=SC2086 # The list must be split into words.
     $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends $missing || { allow_services; exit 1; }
     allow_services
-    # The next start of the machine must not bring up a server that nobody asked for either.
+    # Disable the newly installed servers, so that they do not start at the next boot either.
     for service in openssh-server:ssh postgresql:postgresql; do
         case " $missing " in
         *" ${service%:*} "*) [ ! -d /run/systemd/system ] || $as_root systemctl disable --quiet "${service#*:}" ;;
@@ -35,7 +36,8 @@ install_missing() {
     done
 }
 
-# The tests run the servers themselves, so no package may start one: unless the machine has a policy of its own.
+# Prevents packages from starting their services, because the tests start the servers themselves. An existing
+# policy-rc.d file is left unchanged.
 forbid_services() {
     [ -n "$policy" ] || return 0
     printf '#!/bin/sh\nexit 101\n' | $as_root tee "$policy" >/dev/null

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Installs what is missing, builds DAS Setup, exports the bundles of the sample cluster to out/sample, and opens
-# the wizard on that cluster where there is a display.
+# Installs missing packages, builds DAS Setup and creates the bundles of the sample cluster in out/sample. If there is a
+# display, it then opens the sample plan in the wizard.
 # Usage: sh packaging/run.sh
 set -eu
 cd "$(dirname "$0")/.."
@@ -13,7 +13,7 @@ das_setup=build/release/app/das-setup
 
 mkdir -p out
 "$das_setup" sample --out out/sample
-# Stand-ins: the sample cluster does not exist.
+# The sample cluster does not exist, so any passwords will do.
 DAS_SETUP_MYSQL_PASSWORD=${DAS_SETUP_MYSQL_PASSWORD:-sample} DAS_SETUP_SVN_PASSWORD=${DAS_SETUP_SVN_PASSWORD:-sample} \
     "$das_setup" bundle out/sample/sample.dasplan --out out/sample/bundles
 echo

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds the packages a second time, in another folder and time zone, and compares them with those in
-# build/release/packages. ccache may hide a folder that is compiled in: so it is looked for as well.
+# Checks that the packages are reproducible: builds them again in another folder and time zone, and compares them with
+# those in build/release/packages. Because ccache can hide a compiled-in build path, the programs are also searched for it.
 # Usage: sh packaging/samepackage.sh
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Writes a picture of every page of the built wizard: light, dark, at twice the size, and in the
-# smallest window, into DIR/light, dark, 2x and small. Needs no display.
+# Saves a screenshot of every page of the wizard in four variants: DIR/light, DIR/dark, DIR/2x (double scale) and
+# DIR/small (the smallest window). It needs the dev build, but no display.
 # Usage: sh packaging/screenshots.sh DIR [PLAN]
 set -eu
 if [ $# -lt 1 ]; then
@@ -16,16 +16,16 @@ folder=$1
 shift
 export QT_QPA_PLATFORM=offscreen
 
-# shot NAME PALETTE SCALE SIZE
-shot() {
+# save_screenshots SUBFOLDER PALETTE SCALE SIZE
+save_screenshots() {
     mkdir -p "$folder/$1"
     DAS_SETUP_PALETTE=$2 QT_SCALE_FACTOR=$3 DAS_SETUP_SIZE=$4 \
         "$wizard" --screenshots "$folder/$1" ${plan:+"$plan"}
 }
 
 plan=${1-}
-shot light light 1 1180x800
-shot dark dark 1 1180x800
-shot 2x light 2 1180x800
-shot small light 1 1024x700
+save_screenshots light light 1 1180x800
+save_screenshots dark dark 1 1180x800
+save_screenshots 2x light 2 1180x800
+save_screenshots small light 1 1024x700
 echo "The pictures are in $folder."

@@ -1,14 +1,15 @@
 #!/bin/sh
-# Brings the texts in translations/*.ts, or in copies of them in DIR, up to date with the sources. New ones are
-# unfinished until somebody translates them, with Qt Linguist for example.
+# Updates translations/*.ts, or copies of these files in DIR, from the sources. New and changed texts are marked as
+# unfinished until somebody translates them, for example with Qt Linguist.
 # Usage: sh packaging/translations.sh [DIR]
 set -eu
 cd "$(dirname "$0")/.."
 folder=${1:-translations}
 lupdate=$(command -v lupdate || echo /usr/lib/qt6/bin/lupdate)
 
-# texts CONTEXT ATTRIBUTES: what the XML on stdin says for people, in one such attribute a line.
-texts() {
+# extract_texts CONTEXT PATTERN: reads XML from standard input and prints a QT_TRANSLATE_NOOP line for each attribute whose
+# name matches PATTERN. It finds at most one attribute per line.
+extract_texts() {
     sed -n 's/.* \('"$2"'\)="\([^"]*\)".*/QT_TRANSLATE_NOOP("'"$1"'", "\2"),/p' |
         sed 's/&quot;/\\"/g; s/&lt;/</g; s/&amp;/\&/g' | sort -u
 }
@@ -17,8 +18,8 @@ data=$(mktemp --suffix .cpp)
 trap 'rm -f "$data"' EXIT
 {
     echo 'static const char *const kTexts[]{'
-    cat resources/profiles/*.xml resources/profiles/parts/*.xml | texts profile 'why\|what'
-    texts das 'means\|cure' <resources/verify/knownerrors.xml
+    cat resources/profiles/*.xml resources/profiles/parts/*.xml | extract_texts profile 'why\|what'
+    extract_texts das 'means\|cure' <resources/verify/knownerrors.xml
     echo '};'
 } >"$data"
 

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Installs the packages in build/release/packages in a clean Debian 12, uses them there, removes them, and fails if
-# anything stays behind.
+# Installs the packages in build/release/packages in a clean Debian 12, tries them and removes them. It fails if the
+# removal leaves any file behind.
 # Usage: sh packaging/trypackage.sh
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,5 +1,6 @@
 #!/bin/sh
-# Runs both commands of the README to their end in a clean Debian, with nothing beside the clone. A warning fails it.
+# Runs run.sh and test.sh in a clean Debian that contains only a copy of this repository. It fails if either script fails
+# or the compiler prints a warning.
 # Usage: sh packaging/tryreadme.sh RELEASE
 set -eu
 cd "$(dirname "$0")/.."

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Uses das-setup as its README says.
+# Runs the installed das-setup with the sample plan, as a new user would.
 set -eu
 cd "$HOME"
 das-setup --version

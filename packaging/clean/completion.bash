@@ -1,4 +1,4 @@
-# Completes a verb as a shell does on Tab.
+# Checks that the installed bash completion completes a command name.
 . /usr/share/bash-completion/bash_completion
 _completion_loader das-setup
 COMP_WORDS=(das-setup che) COMP_CWORD=1 COMP_LINE='das-setup che' COMP_POINT=13

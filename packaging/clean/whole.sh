@@ -1,13 +1,14 @@
 #!/bin/sh
-# In the clean Debian, as root: installs the packages, has them used, removes them. Only apt has a network.
+# Installs the packages, tries them and removes them. trypackage.sh runs this script as root in a clean Debian, in which
+# only apt has network access.
 set -eu
 cd /mnt
 
 install() { apt-get install -q -y --no-install-recommends "$@" >>apt.log || { cat apt.log; exit 1; }; }
-# as_person COMMAND...: as a user of the machine, without a network.
-as_person() { unshare --net setpriv --reuid=person --regid=person --clear-groups \
+# as_ordinary_user COMMAND...: runs COMMAND as an unprivileged user without network access.
+as_ordinary_user() { unshare --net setpriv --reuid=person --regid=person --clear-groups \
     env HOME=/home/person USER=person "$@"; }
-# Every file and its content, but those in which apt, dpkg and man note what they did.
+# Prints every file with its checksum, except temporary files and the logs and caches of apt, dpkg and man.
 list_files() {
     find / -xdev \( -path /proc -o -path /dev -o -path /tmp -o -path /home -o -path /mnt -o -path /ccache -o -path /var/log \
         -o -path /var/lib/apt -o -path /var/lib/dpkg -o -path /var/cache/apt -o -path /var/cache/man \) -prune \
@@ -23,11 +24,11 @@ if dpkg -s libqt6gui6 >/dev/null 2>&1; then
     echo "The command line brought a library for windows." >&2
     exit 1
 fi
-as_person sh /mnt/commandline.sh
+as_ordinary_user sh /mnt/commandline.sh
 
 echo "The wizard, with nothing but what it depends on"
 install ./das-setup-wizard_*.deb
-as_person env QT_QPA_PLATFORM=offscreen das-setup-wizard /home/person/sample/sample.dasplan --screenshots /home/person/pages
+as_ordinary_user env QT_QPA_PLATFORM=offscreen das-setup-wizard /home/person/sample/sample.dasplan --screenshots /home/person/pages
 test "$(find /home/person/pages -name '*.png' -size +4k | wc -l)" -ge 10
 
 echo "Without them, with the parts of a desktop"
@@ -37,7 +38,7 @@ list_files >before
 
 echo "With them"
 install ./*.deb
-as_person sh /mnt/desktop.sh
+as_ordinary_user sh /mnt/desktop.sh
 
 echo "Removed"
 apt-get purge -q -y das-setup das-setup-wizard >>apt.log
