@@ -40,7 +40,7 @@ struct ProbeReport {
     QString check;
     /// The translated title of the check, such as "Sign-in".
     QString title;
-    /// The server or host name that was tested, such as "10.100.7.53:3306".
+    /// The server or host name that was tested, such as "192.0.2.53:3306".
     QString target;
     /// The key of the plan setting that names the target, such as "eventStore/hdfs".
     QString where;

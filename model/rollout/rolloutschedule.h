@@ -42,7 +42,7 @@ bool changesServers(const RolloutSchedule &schedule);
 /// How many nodes are taken out of the cluster.
 qsizetype countLeaving(const RolloutSchedule &schedule);
 
-/// "receiver2 (192.168.48.206)": the plan may have another node of that id.
+/// "receiver2 (192.0.2.206)": the plan may have another node of that id.
 QString nameOf(const KnownNode &left);
 
 /// How the cluster becomes what the plan says. Where servers run, new nodes come first, then those

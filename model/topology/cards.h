@@ -57,7 +57,7 @@ struct RoleLook {
 /// For several roles or none: the colours of mixed tiles and lanes, and nothing else.
 RoleLook lookOf(Roles roles);
 
-/// "192.168.48.205:4000", IPv6 in brackets.
+/// "192.0.2.205:4000", IPv6 in brackets.
 QString clusterAddress(const NodePlan &node);
 
 } // namespace das

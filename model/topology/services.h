@@ -19,7 +19,7 @@ struct TopologyService {
     QString where; ///< key of the plan file
     QString icon;
     QString title;  ///< name and, where known, version
-    QString host;   ///< "10.100.7.53"
+    QString host;   ///< "192.0.2.53"
     QString detail; ///< "11 databases"; not used beside chips
     QString link;   ///< protocol and port: "JDBC 3306"
     QList<ServiceChip> chips;

@@ -8,7 +8,7 @@
 
 namespace das {
 
-/// Returns a title such as "PostgreSQL on 10.100.7.53" or "Oracle on db1 and db2". Without a host,
+/// Returns a title such as "PostgreSQL on 192.0.2.53" or "Oracle on db1 and db2". Without a host,
 /// the title is the database type, followed by "(custom URL)" if the connection has a URL.
 QString connectionTitle(const DatabaseConnection &connection);
 

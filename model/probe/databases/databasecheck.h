@@ -20,7 +20,7 @@ inline const QString kSignInCheck = QStringLiteral("sign-in");
 /// The user and the server of a sign-in attempt, for use in error messages.
 struct SignInContext {
     QString user;
-    /// The server as host:port, such as "10.100.7.53:3306".
+    /// The server as host:port, such as "192.0.2.53:3306".
     QString target;
     /// False if the sign-in was attempted with an empty password.
     bool hasPassword = true;
@@ -65,7 +65,7 @@ struct TlsMode {
     bool checksCertificate = false;
 };
 
-/// Returns the server as host:port, such as "10.100.7.53:3306".
+/// Returns the server as host:port, such as "192.0.2.53:3306".
 QString databaseTarget(const DatabaseConnection &server);
 
 /// Reports the result of a check. Masks passwords in its string facts, which come from the server.
