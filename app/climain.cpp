@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// What the files of one node took serves those of the next, instead of going back to the system.
+/// Makes glibc keep freed memory, so that the buffers for one node's files are reused for the next.
 void keepFreedMemory()
 {
 #ifdef __GLIBC__
@@ -32,12 +32,12 @@ int main(int argc, char *argv[])
 {
     keepFreedMemory();
     const QCoreApplication application(argc, argv);
-    std::signal(SIGPIPE, SIG_IGN); // a reader that went away is told as a full disk is
+    std::signal(SIGPIPE, SIG_IGN); // A closed pipe is then reported as an ordinary write error.
     das::useLanguage(das::languageFor(QLocale::system().uiLanguages()));
-    // A locked ring asks its owner, who sits there only if there is a terminal.
-    das::DesktopKeyring ring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
+    // A locked keyring prompts the user, so wait longer if a user is likely to be at the terminal.
+    das::DesktopKeyring keyring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
     const das::Secrets environment = das::secretsFromEnvironment();
     das::clearPasswordVariables();
     return das::runCli(QCoreApplication::arguments(),
-                       {std::cin, std::cout, std::cerr, environment, &ring});
+                       {std::cin, std::cout, std::cerr, environment, &keyring});
 }

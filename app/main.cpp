@@ -30,7 +30,7 @@ enum ExitCode : int { ExitDone = 0, ExitUsage = 2, ExitFailure = 3 };
 
 constexpr QSize kScreenshotSize(1180, 800);
 
-int complain(const QString &text, int exitCode)
+int printError(const QString &text, int exitCode)
 {
     QTextStream(stderr) << text << Qt::endl;
     return exitCode;
@@ -52,46 +52,49 @@ void addArguments(QCommandLineParser &parser, const das::Command &command)
     }
 }
 
-constexpr std::chrono::minutes kRingPatience(2); // that unlocking the keyring may take
-constexpr int kPatience = 10000;                 // ms that a page may take to show everything
+/// The time that the user has to unlock the keyring.
+constexpr std::chrono::minutes kKeyringTimeout(2);
+/// The longest wait for the window or a page to finish loading before a screenshot is taken.
+constexpr int kLoadTimeoutMs = 10000;
 
-/// Waits until the page has worked out what it shows (a pack is read, changes are computed).
-void settle(const das::SetupWizard &wizard)
+/// Waits until the current page has finished its background work, or until the timeout expires.
+void waitUntilPageIsLoaded(const das::SetupWizard &wizard)
 {
     const das::PlanPage *page = wizard.page(wizard.currentStepId());
-    const QDeadlineTimer deadline(kPatience);
-    QTimer pulse; // the deadline is no event
-    pulse.start(50);
+    const QDeadlineTimer deadline(kLoadTimeoutMs);
+    QTimer wakeUpTimer; // Wakes the event loop regularly, so that the deadline is checked.
+    wakeUpTimer.start(50);
     QApplication::processEvents(QEventLoop::AllEvents, 50);
     while (page->status().state == das::StepState::Running && !deadline.hasExpired())
         QApplication::processEvents(QEventLoop::WaitForMoreEvents);
     QApplication::processEvents();
 }
 
-/// A picture of every page, DIR/NN-ID.png.
+/// Saves a screenshot of every page as NN-ID.png in `folder`. Returns the program's exit code.
 int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 {
     if (!QDir().mkpath(folder))
-        return complain(das::Text::tr("Cannot create the folder %1.").arg(folder), ExitFailure);
+        return printError(das::Text::tr("Cannot create the folder %1.").arg(folder), ExitFailure);
     bool isNumber = false;
-    const QStringList wanted = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
-    const QSize size(wanted.value(0).toInt(&isNumber), wanted.value(1).toInt());
+    const QStringList sizeParts = qEnvironmentVariable("DAS_SETUP_SIZE").split(u'x');
+    const QSize size(sizeParts.value(0).toInt(&isNumber), sizeParts.value(1).toInt());
     wizard.resize(isNumber ? size : kScreenshotSize);
-    qputenv("PATH", {}); // without Ansible nobody signs in to the nodes for a picture
-    QCursor::setPos(kScreenshotSize.width() * 4, 0); // nothing is to look hovered
-    QEventLoop opening;
-    QObject::connect(&wizard, &das::SetupWizard::opened, &opening, &QEventLoop::quit);
-    QTimer::singleShot(kPatience, &opening, &QEventLoop::quit);
+    qputenv("PATH", {}); // Hides Ansible, so that no page signs in to the nodes.
+    QCursor::setPos(kScreenshotSize.width() * 4,
+                    0); // Moves the pointer away to avoid hover effects.
+    QEventLoop openingLoop;
+    QObject::connect(&wizard, &das::SetupWizard::opened, &openingLoop, &QEventLoop::quit);
+    QTimer::singleShot(kLoadTimeoutMs, &openingLoop, &QEventLoop::quit);
     wizard.show();
-    opening.exec();
+    openingLoop.exec();
     int number = 0;
     for (const QString &id : wizard.stepIds()) {
         wizard.goToStep(id);
-        settle(wizard);
+        waitUntilPageIsLoaded(wizard);
         const QString path =
             folder + u"/%1-%2.png"_s.arg(++number, 2, 10, QLatin1Char('0')).arg(id);
         if (!wizard.grab().save(path))
-            return complain(das::Text::tr("Cannot write %1.").arg(path), ExitFailure);
+            return printError(das::Text::tr("Cannot write %1.").arg(path), ExitFailure);
     }
     return ExitDone;
 }
@@ -100,7 +103,7 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
 
 int main(int argc, char *argv[])
 {
-    // das-setup reads them; a file manager that is opened from here has no use for them.
+    // Only das-setup reads the password variables. Child processes must not inherit them.
     das::clearPasswordVariables();
     const QApplication application(argc, argv);
     QApplication::setOrganizationName(u"das-setup"_s);
@@ -120,27 +123,27 @@ int main(int argc, char *argv[])
     const QString page = u"page"_s;
     const QString screenshots = u"screenshots"_s;
     if (!parser.parse(QApplication::arguments()))
-        return complain(parser.errorText(), ExitUsage);
-    // process() ends the program without the destructor of the application.
+        return printError(parser.errorText(), ExitUsage);
+    // Handle --help and --version here, because process() exits without destroying the application.
     if (parser.isSet(help))
         return print(parser.helpText());
     if (parser.isSet(version))
         return print(QApplication::applicationName() + u' ' + QApplication::applicationVersion() +
                      u'\n');
-    parser.process(application); // --help-all
+    parser.process(application); // Handles --help-all.
     if (parser.isSet(page) && !das::stepIds().contains(parser.value(page)))
-        return complain(das::Text::tr("Unknown page %1. Pages: %2.")
-                            .arg(parser.value(page), das::stepIds().join(u", "_s)),
-                        ExitUsage);
+        return printError(das::Text::tr("Unknown page %1. Pages: %2.")
+                              .arg(parser.value(page), das::stepIds().join(u", "_s)),
+                          ExitUsage);
 
     Q_INIT_RESOURCE(appicon);
-    das::DesktopKeyring ring(kRingPatience);
+    das::DesktopKeyring keyring(kKeyringTimeout);
     das::PlanSession session;
     if (const QString plan = parser.positionalArguments().value(0); plan.isEmpty())
         session.start(das::newPlan());
     else if (const das::Result<> opened = session.open(plan); !opened)
-        return complain(opened.error().text(), ExitUsage);
-    session.checkLater(); // the window comes first
+        return printError(opened.error().text(), ExitUsage);
+    session.checkLater(); // Show the window first, and validate the plan afterwards.
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshots))
@@ -148,9 +151,9 @@ int main(int argc, char *argv[])
     if (parser.isSet(page))
         wizard.goToStep(parser.value(page));
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
-        // What takes long to draw, and what has a library of its own.
+        // Rendering the icon and loading the keyring library are slow, so they wait for the window.
         QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
-        das::RememberedPasswords::of(session).setRing(ring);
+        das::RememberedPasswords::of(session).setRing(keyring);
         if (!parser.isSet(page))
             wizard.showOpenedPlan();
         wizard.offerRecovery();

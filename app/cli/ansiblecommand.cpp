@@ -8,7 +8,7 @@ namespace {
 
 void runAnsible(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadSoundPlan(context);
+    const std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
     if (const Result<> fits = checkRollout(work->plan); !fits)
@@ -16,7 +16,7 @@ void runAnsible(CommandContext &context)
     const std::optional<PackSurveys> packs = surveyPacks(startsOfBundles(*work), *work, context);
     if (!packs)
         return;
-    warnOfPacks(*work, *packs, context);
+    printPackWarnings(*work, *packs, context);
     const Result<WrittenExport> written = writeAnsible(*work, context.text(u"--out"_s));
     if (!written)
         return context.stop(ExitFailure, written.error());

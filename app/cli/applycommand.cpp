@@ -74,7 +74,7 @@ Result<QList<HomeChanges>> changesOf(const QList<NodeStart> &starts, const Clust
 bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &context)
 {
     const bool isRunning = std::ranges::any_of(packs.homes, &PackSurvey::isRunning);
-    if (!isRunning || isYesGiven || context.isAgreed(Text::tr("Deploy anyway?")))
+    if (!isRunning || isYesGiven || context.askYesNo(Text::tr("Deploy anyway?")))
         return true;
     context.stop(ExitUsage, {Text::tr("nothing was changed; stop the server, or use --yes")});
     return false;
@@ -82,7 +82,7 @@ bool isConfirmed(const PackSurveys &packs, bool isYesGiven, CommandContext &cont
 
 void runApply(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadSoundPlan(context);
+    std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
     const Result<QList<NodePlan>> nodes = chosenNodes(*work, context.text(u"--node"_s));
@@ -105,7 +105,7 @@ void runApply(CommandContext &context)
         if (home.files.isEmpty())
             packs->homes.remove(home.home); // nothing is written there
     }
-    warnOfPacks(*work, *packs, context);
+    printPackWarnings(*work, *packs, context);
     if (!isConfirmed(*packs, context.flag(u"--yes"_s), context))
         return;
     const Result<QList<AppliedHome>> applied = applyToHomes(*homes, planToJson(work->plan));

@@ -12,36 +12,40 @@ namespace das {
 
 namespace {
 
-/// Only for this run: the plan file stays as it is.
+/// Downloads the missing jars and adds them to `plan`, without changing the plan file. Fails if a
+/// jar can neither be downloaded nor found on this computer.
 Result<> fetchJars(ClusterPlan &plan, const PackSurveys &packs, const Interruption &interruption,
                    const CommandContext &context)
 {
-    const QList<JarSurvey> around = surveyJars({}).around;
+    const QList<JarSurvey> localJars = surveyJars({}).around;
     for (const JarSource &jar : missingJars(plan, packs)) {
         if (!namesOf(missingJars(plan, packs)).contains(jar.name))
-            continue; // WSO2's bundle has all parts of SVNKit
-        Result<QString> path = downloadJar(jar, [&] { return interruption.isAsked(); });
-        const JarSource byHand = withoutMaven(jar);
-        const auto downloaded = std::ranges::find(around, QString(byHand.name), &JarSurvey::name);
-        if (!path && byHand.artifact.isEmpty() && downloaded != around.end())
+            continue; // An earlier download, such as WSO2's SVNKit bundle, already provides this
+                      // jar.
+        Result<QString> path = downloadJar(jar, [&] { return interruption.isRequested(); });
+        const JarSource manualSource = withoutMaven(jar);
+        const auto downloaded =
+            std::ranges::find(localJars, QString(manualSource.name), &JarSurvey::name);
+        if (!path && manualSource.artifact.isEmpty() && downloaded != localJars.end())
             path = downloaded->path;
         if (!path)
-            return fail(Text::tr("%1. Download it from %2, and enter it in the plan")
-                            .arg(Error{path.error().message, byHand.name}.text(), byHand.page));
+            return fail(
+                Text::tr("%1. Download it from %2, and enter it in the plan")
+                    .arg(Error{path.error().message, manualSource.name}.text(), manualSource.page));
         context.message(*path);
         useJar(plan, *path);
     }
-    // `check` has not seen the plan with these drivers.
+    // Print the connection warnings, because `das-setup check` did not see the downloaded drivers.
     for (const Issue &issue : validate(plan, nullptr)) {
         if (issue.severity == Severity::Warning && issue.where.startsWith("connections/"_L1))
-            context.message(lineOf(issue));
+            context.message(formatIssue(issue));
     }
     return {};
 }
 
 void runBundle(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadSoundPlan(context);
+    std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
     const bool isFull = context.flag(u"--full"_s);
@@ -58,12 +62,12 @@ void runBundle(CommandContext &context)
         if (const Result<> fetched = fetchJars(work->plan, *packs, interruption, context); !fetched)
             return context.stop(ExitFailure, fetched.error());
     }
-    warnOfPacks(*work, *packs, context);
-    const auto shouldContinue = [&](int /*done*/) { return !interruption.isAsked(); };
+    printPackWarnings(*work, *packs, context);
+    const auto shouldContinue = [&](int /*done*/) { return !interruption.isRequested(); };
     const Result<WrittenExport> written =
         writeBundles(*work, context.text(u"--out"_s), shouldContinue,
                      isFull ? BundleKind::WholePack : BundleKind::ChangedFiles);
-    if (!written && interruption.isAsked())
+    if (!written && interruption.isRequested())
         return context.stop(ExitFailure, written.error());
     if (!written)
         return context.stop(written.error());

@@ -23,7 +23,7 @@ void runCheck(CommandContext &context)
                             surveyHomes(places.homes, work->plan.product), surveyJars(places)};
     const QList<Issue> issues = validate(work->plan, work->profile, packs);
     for (const Issue &issue : issues)
-        context.printItem(lineOf(issue), objectOf(issue));
+        context.printItem(formatIssue(issue), issueToJson(issue));
     context.endItems();
 
     if (!packs.source && !source.isEmpty())
@@ -37,7 +37,7 @@ void runCheck(CommandContext &context)
         Text::tr("errors: %1, warnings: %2, hints: %3")
             .arg(count(Severity::Error), count(Severity::Warning), count(Severity::Hint)));
     if (std::ranges::find(issues, Severity::Error, &Issue::severity) != issues.end())
-        context.exitCode = ExitNo;
+        context.exitCode = ExitNegative;
 }
 
 } // namespace

@@ -13,14 +13,14 @@ namespace das {
 
 namespace {
 
-/// Its help is ours: the parser's cannot be translated, and knows no examples.
+/// Replaces the help text of CLI11, which cannot be translated and has no examples.
 void setHelp(CLI::App &parser, const QString &help)
 {
     parser.formatter_fn([help](const CLI::App * /*app*/, const std::string & /*name*/,
                                CLI::AppFormatMode /*mode*/) { return help.toStdString(); });
 }
 
-void addTo(CLI::App &program, const Command &command)
+void addSubcommand(CLI::App &program, const Command &command)
 {
     CLI::App *parser = program.add_subcommand(command.name.toStdString());
     setHelp(*parser, verbHelp(command));
@@ -45,13 +45,13 @@ void readArguments(const Command &command, const CLI::App &parser, CommandContex
         QStringList &values = context.arguments[option.name];
         for (const std::string &value : parser.get_option(option.name.toStdString())->results())
             values.append(QString::fromStdString(value));
-        if (values.isEmpty() && !option.preset.isEmpty())
-            values.append(option.preset);
+        if (values.isEmpty() && !option.defaultValue.isEmpty())
+            values.append(option.defaultValue);
     }
 }
 
-/// Why a call cannot be parsed, for people. The parser's own words are not translated.
-QString reasonOf(const CLI::App &program, const CLI::Error &error)
+/// Returns a description of a parse error. Common errors get a translated text instead of CLI11's.
+QString describeParseError(const CLI::App &program, const CLI::Error &error)
 {
     QStringList unknown;
     for (const std::string &word : program.remaining(true))
@@ -72,13 +72,13 @@ QString reasonOf(const CLI::App &program, const CLI::Error &error)
     return reason;
 }
 
-QString complaint(const CLI::App *program, const CLI::Error &error)
+QString usageErrorMessage(const CLI::App *program, const CLI::Error &error)
 {
     QString help = u"das-setup --help"_s;
     if (const auto verbs = program->get_subcommands(); !verbs.empty())
         help = u"das-setup %1 --help"_s.arg(QString::fromStdString(verbs.front()->get_name()));
-    const QString more = Text::tr("See `%1`.").arg(help);
-    return reasonOf(*program, error) + u'\n' + more + u'\n';
+    const QString helpHint = Text::tr("See `%1`.").arg(help);
+    return describeParseError(*program, error) + u'\n' + helpHint + u'\n';
 }
 
 } // namespace
@@ -116,33 +116,33 @@ CommandOption jsonOption(const QString &keys)
 
 namespace {
 
-/// Runs the verb that the arguments name, or says what is wrong with them.
+/// Runs the verb that the arguments name, or prints the help, the version or a usage error.
 void run(const QStringList &arguments, CommandContext &context)
 {
     CLI::App program("", "das-setup");
     program.set_version_flag("--version", std::string("das-setup ") + DAS_SETUP_VERSION);
     program.require_subcommand(1);
     program.failure_message([](const CLI::App *app, const CLI::Error &error) {
-        return complaint(app, error).toStdString();
+        return usageErrorMessage(app, error).toStdString();
     });
-    const QList<Command> known = commands();
-    setHelp(program, programHelp(known));
-    for (const Command &command : known)
-        addTo(program, command);
+    const QList<Command> allCommands = commands();
+    setHelp(program, programHelp(allCommands));
+    for (const Command &command : allCommands)
+        addSubcommand(program, command);
 
     std::vector<std::string> words;
     for (const QString &argument : arguments.mid(1))
         words.insert(words.begin(), argument.toStdString());
     try {
         program.parse(words);
-    } catch (const CLI::ParseError &stopped) {
-        std::ostringstream why;
-        const int code = program.exit(stopped, context.streams.out, why);
-        context.streams.err << plainLines(QString::fromStdString(why.str())).toStdString();
+    } catch (const CLI::ParseError &parseError) {
+        std::ostringstream errorOutput;
+        const int code = program.exit(parseError, context.streams.out, errorOutput);
+        context.streams.err << plainLines(QString::fromStdString(errorOutput.str())).toStdString();
         context.exitCode = code == 0 ? ExitDone : ExitUsage;
         return;
     }
-    for (const Command &command : known) {
+    for (const Command &command : allCommands) {
         const CLI::App &verb = *program.get_subcommand(command.name.toStdString());
         if (!verb.parsed())
             continue;

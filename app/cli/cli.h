@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Declares the entry point of the das-setup command line. main() calls runCli() with the standard
+/// streams, and tests call it with string streams.
 #include "plan/secrets.h"
 
 #include <QStringList>
@@ -10,24 +13,24 @@ namespace das {
 
 class Keyring;
 
-/// Where a verb reads and writes. Text is UTF-8.
+/// The streams and password sources of a command. All text is UTF-8.
 struct CliStreams {
     std::istream &in;
-    std::ostream &out;        ///< what the verb was asked for
-    std::ostream &err;        ///< messages for people
-    Secrets environment = {}; ///< passwords of the environment
-    Keyring *ring = nullptr;  ///< where others may be found
+    std::ostream &out;          ///< Receives the results of the command.
+    std::ostream &err;          ///< Receives errors, warnings and prompts.
+    Secrets environment = {};   ///< The passwords from environment variables.
+    Keyring *keyring = nullptr; ///< The keyring to search for passwords, or nullptr for none.
 };
 
-/// The exit codes; the man page lists them.
+/// The exit codes of das-setup. exitCodes() describes them for the help and the man page.
 enum ExitCode : int {
-    ExitDone = 0,    ///< done; nothing found
-    ExitNo = 1,      ///< the answer is no
-    ExitUsage = 2,   ///< the call or the plan is wrong; nothing was touched
-    ExitFailure = 3, ///< reading or writing failed; what was there is still there
+    ExitDone = 0,     ///< The command succeeded and found no errors or differences.
+    ExitNegative = 1, ///< The command found errors or differences, or a test failed.
+    ExitUsage = 2,    ///< The command line or the plan is not valid. Nothing was changed.
+    ExitFailure = 3,  ///< Reading or writing failed. Existing files are unchanged.
 };
 
-/// Runs one verb; `arguments` starts with the program's name. Returns the exit code.
+/// Runs one verb and returns the exit code. The first of `arguments` is the program's name.
 int runCli(const QStringList &arguments, CliStreams streams);
 
 } // namespace das

@@ -8,11 +8,11 @@ namespace das {
 struct CommandContext;
 
 enum class OptionKind : quint8 {
-    Required, ///< a value that must be given; the name is a position's ("PLAN") or "--name"
-    Text,     ///< a value that may be given
-    Flag,     ///< given or not
-    List,     ///< one or more values at the end of the call; the name is a position's ("HOME")
-    Several,  ///< any number of values, after one "--name" or several
+    Required, ///< A mandatory value, either positional ("PLAN") or named ("--out").
+    Text,     ///< An optional value, either positional or named.
+    Flag,     ///< A switch that takes no value.
+    List,     ///< One or more positional values at the end of the command line.
+    Several,  ///< A named option that takes any number of values and may be repeated.
 };
 
 /// Describes what a shell offers as the value of an option when the user presses Tab.
@@ -24,14 +24,15 @@ struct Completion {
         Choice,     ///< One of `choices`.
         ChoiceList, ///< Several of `choices`, separated by commas.
         Node,       ///< The ID of a node in the plan that is on the command line.
-        NodeFile,   ///< NODE=FILE.
+        NodeFile,   ///< A node ID and a file, in the form NODE=FILE.
         User,       ///< The name of a user on this computer.
     };
     using Choices = QStringList (*)();
 
     Kind kind = Kind::Nothing;
-    QString suffix = {}; ///< Without the dot, such as "dasplan".
-    /// A function, because some lists take time to compute and only the build needs them.
+    QString suffix = {}; ///< The file extension without the dot, such as "dasplan".
+    /// Returns the words to offer. It is a function because some lists are slow to compute, and
+    /// only the build needs them.
     Choices choices = nullptr;
 
     static Completion file(const QString &extension) { return {Kind::File, extension}; }
@@ -45,12 +46,12 @@ struct Completion {
 
 /// One option or positional argument of a command.
 struct CommandOption {
-    QString name; ///< "PLAN" or "--out"
+    QString name; ///< The name, such as "PLAN" for a positional argument or "--out" for an option.
     OptionKind kind = OptionKind::Text;
     QString help;
-    QString value = {}; ///< what a value is called in the help: "DIR"
+    QString value = {}; ///< The placeholder for the value in the help, such as "DIR".
     Completion completion = {};
-    QString preset = {}; ///< the value where none is given
+    QString defaultValue = {}; ///< The value that is used if the option is not given.
 
     bool isPositional() const { return !name.startsWith(u"--"); }
 };
@@ -59,9 +60,9 @@ struct CommandOption {
 /// man pages and the shell completions are all derived from this description.
 struct Command {
     QString name;
-    QString description;  ///< a line for the list of verbs
-    QString details;      ///< the sentences that somebody who uses it wants besides; may be empty
-    QStringList examples; ///< calls
+    QString description;  ///< A one-line summary for the list of verbs.
+    QString details;      ///< Further sentences for the verb's own help. May be empty.
+    QStringList examples; ///< Complete example command lines.
     QList<CommandOption> options;
     void (*run)(CommandContext &context) = nullptr;
 };

@@ -82,7 +82,7 @@ bool CommandContext::isAtTerminal() const
     return &streams.in == &std::cin && isatty(STDIN_FILENO) != 0;
 }
 
-bool CommandContext::isAgreed(const QString &question) const
+bool CommandContext::askYesNo(const QString &question) const
 {
     if (!isAtTerminal())
         return false;
@@ -123,7 +123,7 @@ std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context
     return ClusterWork{*plan, {}, resolved(plan->source), profileById(plan->product), file};
 }
 
-std::optional<ClusterWork> loadKnownPlan(const QString &file, CommandContext &context)
+std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext &context)
 {
     std::optional<ClusterWork> work = loadPlan(file, context);
     if (work && work->profile == nullptr) {
@@ -134,9 +134,9 @@ std::optional<ClusterWork> loadKnownPlan(const QString &file, CommandContext &co
     return work;
 }
 
-std::optional<ClusterWork> loadSoundPlan(CommandContext &context)
+std::optional<ClusterWork> loadValidPlan(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    const std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return work;
     for (const Issue &issue : validate(work->plan, work->profile)) {
@@ -149,8 +149,8 @@ std::optional<ClusterWork> loadSoundPlan(CommandContext &context)
     return context.exitCode == ExitDone ? work : std::nullopt;
 }
 
-std::unique_ptr<PackSource> openPackOf(const ClusterWork &work, const QString &path,
-                                       CommandContext &context)
+std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QString &path,
+                                            CommandContext &context)
 {
     if (path.isEmpty()) {
         context.stop(
@@ -181,7 +181,7 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
         const bool isSource = path == work.source && path != node.filesPath();
         if (isSource ? packs.source.has_value() : packs.homes.contains(path))
             continue;
-        const std::unique_ptr<PackSource> pack = openPackOf(work, path, context);
+        const std::unique_ptr<PackSource> pack = openProductPack(work, path, context);
         if (!pack)
             return std::nullopt;
         if (reads.turnTo(*pack))
@@ -193,7 +193,8 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
         else
             packs.homes.insert(path, survey);
     }
-    // A node from the pack takes the membership from its own folder.
+    // With Membership::Keep, a node that is built from the product pack still takes its membership
+    // settings from its installation folder, so survey that folder too.
     for (const auto &[node, path] : starts) {
         if (work.plan.cluster.membership == Membership::Keep && path == work.source)
             packs.homes.insert(surveyHomes({node.home}, work.plan.product));
@@ -201,22 +202,23 @@ std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const Clu
     return packs;
 }
 
-void warnOfPacks(const ClusterWork &work, const PackSurveys &packs, const CommandContext &context)
+void printPackWarnings(const ClusterWork &work, const PackSurveys &packs,
+                       const CommandContext &context)
 {
     for (const Issue &issue : validate(work.plan, work.profile, packs)) {
         if (isPackRule(issue.id) && issue.severity == Severity::Warning)
-            context.message(lineOf(issue));
+            context.message(formatIssue(issue));
     }
 }
 
-QString lineOf(const Issue &issue)
+QString formatIssue(const Issue &issue)
 {
     const QString line = severityName(issue.severity) + u"  "_s + issue.id + u"  "_s + issue.where +
                          u"  "_s + issue.message + u". "_s + issue.fix.label;
     return Error{line, issue.place.file, static_cast<int>(issue.place.line)}.text();
 }
 
-QJsonObject objectOf(const Issue &issue)
+QJsonObject issueToJson(const Issue &issue)
 {
     return {{u"rule"_s, issue.id},
             {u"severity"_s, severityName(issue.severity)},

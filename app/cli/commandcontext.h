@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Provides the helpers that the verbs of das-setup share: access to the parsed arguments, output,
+/// error reporting, and loading of the plan and its product pack.
 #include "cli/cli.h"
 #include "pack/packsource.h"
 #include "pack/packsurvey.h"
@@ -16,12 +19,13 @@
 
 namespace das {
 
-/// What a verb works with, and the exit code it leaves.
+/// The streams and parsed arguments of a running verb, and the exit code that it sets.
 struct CommandContext {
     CliStreams streams;
     int exitCode = ExitDone;
-    QHash<QString, QStringList> arguments = {}; ///< what the call gave, by the names of the options
-    QJsonArray items = {};                      ///< for --json
+    /// The values from the command line, keyed by option name, such as "PLAN" or "--out".
+    QHash<QString, QStringList> arguments = {};
+    QJsonArray items = {}; ///< The objects that endItems() prints for --json.
 
     QString text(const QString &name) const { return list(name).value(0); }
     bool flag(const QString &name) const { return text(name) == "true"_L1; }
@@ -29,55 +33,63 @@ struct CommandContext {
     QString planFile() const { return text(u"PLAN"_s); }
     bool wantsJson() const { return flag(u"--json"_s); }
 
-    /// To out and to err, with a line break. One line, whatever the values in it hold; no terminal
-    /// obeys them.
+    /// Prints exactly one line to standard output. Control characters in `line` are neutralized.
     void print(const QString &line) const;
+    /// Prints exactly one line to standard error. Control characters in `line` are neutralized.
     void message(const QString &line) const;
-    void printText(const QString &lines) const; ///< to out; the same for each line
+    /// Prints several lines to standard output, with control characters neutralized as in print().
+    void printText(const QString &lines) const;
     void printJson(const QByteArray &json) const;
-    /// One of the things that a verb lists: the line now, or with --json the object in endItems().
+    /// Prints `line` as one item of a list. With --json, collects `object` for endItems() instead.
     void printItem(const QString &line, const QJsonObject &object);
+    /// Prints the collected items as a JSON array if --json was given.
     void endItems() const;
-    /// Names what was written, and says so where something that was there had to make room.
+    /// Prints the written paths to standard output. The notes, and the paths of older files that
+    /// were renamed, go to standard error.
     void printWritten(const QStringList &paths, const QStringList &notes = {}) const;
-    /// Writes the file that the call names, as writeKeepingOlder(); a failure leaves ExitFailure.
-    /// Returns whether it is written.
+    /// Writes an output file with writeKeepingOlder(). If that fails, prints the error, sets
+    /// ExitFailure and returns false.
     bool write(const QString &path, const QByteArray &bytes);
-    /// Whether somebody can be asked.
+    /// Returns whether the input stream is a terminal, so that the user can be prompted.
     bool isAtTerminal() const;
-    /// Asks there; false where nobody can be asked.
-    bool isAgreed(const QString &question) const;
-    /// Says why on err and leaves `code`.
+    /// Asks a yes/no question on the terminal. Returns false unless the user answers "y" or "Y".
+    bool askYesNo(const QString &question) const;
+    /// Prints `error` to standard error and sets the exit code. The caller must still return.
     void stop(ExitCode code, const Error &error);
-    /// The same with ExitFailure, or with ExitUsage where no file is to blame but what was given.
+    /// Prints `error`, and sets ExitFailure if the error names a file or ExitUsage if it does not.
     void stop(const Error &error);
 };
 
-/// Reads the plan, without passwords; its profile is nullptr for a product nobody knows. On failure
-/// says why, leaves ExitUsage and returns nothing.
+/// Reads a plan file and resolves its relative paths. The result has no passwords, and its profile
+/// is nullptr for an unsupported product. If the file cannot be read or parsed, prints the error,
+/// sets ExitUsage and returns nothing.
 std::optional<ClusterWork> loadPlan(const QString &file, CommandContext &context);
 
-/// As loadPlan(), for verbs that need a known product.
-std::optional<ClusterWork> loadKnownPlan(const QString &file, CommandContext &context);
+/// Loads a plan like loadPlan(), but also fails with ExitUsage if its product is not supported.
+std::optional<ClusterWork> loadSupportedPlan(const QString &file, CommandContext &context);
 
-/// As loadKnownPlan(), for verbs that write: says what to do about each error that a rule finds.
-std::optional<ClusterWork> loadSoundPlan(CommandContext &context);
+/// Loads the PLAN argument like loadSupportedPlan() and validates it. If the plan has errors,
+/// prints each error with its fix, sets ExitUsage and returns nothing.
+std::optional<ClusterWork> loadValidPlan(CommandContext &context);
 
-/// Opens the pack or home at `path`, which is empty where the plan names no source. One that is not
-/// of the plan's product leaves ExitUsage, one that cannot be read ExitFailure; both return
-/// nullptr.
-std::unique_ptr<PackSource> openPackOf(const ClusterWork &work, const QString &path,
-                                       CommandContext &context);
+/// Opens the product pack or installation folder at `path`. On failure, prints the error and
+/// returns nullptr. The exit code is then ExitUsage if `path` is empty or contains another product,
+/// and ExitFailure if it cannot be read.
+std::unique_ptr<PackSource> openProductPack(const ClusterWork &work, const QString &path,
+                                            CommandContext &context);
 
-/// What lies in the packs and homes that the nodes start from. On failure as openPackOf().
+/// Surveys the product pack and the installation folders that the nodes' files come from. Returns
+/// nothing if openProductPack() fails for one of them.
 std::optional<PackSurveys> surveyPacks(const QList<NodeStart> &starts, const ClusterWork &work,
                                        CommandContext &context);
 
-/// Says on err what the packs hold that a cluster should not have.
-void warnOfPacks(const ClusterWork &work, const PackSurveys &packs, const CommandContext &context);
+/// Prints the warnings about the product pack and the installation folders to standard error.
+void printPackWarnings(const ClusterWork &work, const PackSurveys &packs,
+                       const CommandContext &context);
 
-/// "warning  pack.node-id  source  MESSAGE. FIX", behind "FILE:LINE: " where a line shows it.
-QString lineOf(const Issue &issue);
-QJsonObject objectOf(const Issue &issue);
+/// Formats an issue as "SEVERITY  RULE  KEY  MESSAGE. FIX", prefixed with "FILE:LINE: " if known.
+QString formatIssue(const Issue &issue);
+/// Returns the JSON object that represents an issue in the output of --json.
+QJsonObject issueToJson(const Issue &issue);
 
 } // namespace das

@@ -5,7 +5,7 @@
 
 namespace das {
 
-/// The verbs, in the order of the help.
+/// Returns all verbs of das-setup, in the order in which the help lists them.
 QList<Command> commands();
 
 /// A new verb needs a file <verb>command.cpp, a line here and a row in cli.cpp. The build generates
@@ -28,10 +28,10 @@ Command rolloutCommand();
 Command importCommand();
 Command snapshotCommand();
 
-/// The options that several verbs have.
+// The following functions return the options that several verbs share.
 CommandOption planOption();
 CommandOption secretsOption();
-/// `keys` lists the keys of the objects that the verb prints, such as "id, title".
+/// Returns the --json option. `keys` lists the keys of the printed objects, such as "id, title".
 CommandOption jsonOption(const QString &keys);
 CommandOption newKeysOption();
 CommandOption settingsOption();

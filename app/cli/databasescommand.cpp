@@ -12,8 +12,8 @@ namespace das {
 
 namespace {
 
-/// The passwords of the servers on which databases are made from here.
-QStringList passwordsToCreate(const ClusterPlan &plan)
+/// Returns the password names for the servers on which DAS Setup can create the databases itself.
+QStringList passwordNamesForCreation(const ClusterPlan &plan)
 {
     QStringList names = databasePasswordNames(plan);
     for (const ClusterPlan &server : serversNeedingAdministrator(plan))
@@ -21,8 +21,9 @@ QStringList passwordsToCreate(const ClusterPlan &plan)
     return names;
 }
 
-/// A line for each database that is made from here: what became of it.
-void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
+/// Prints whether each database was created or already existed, and which databases received
+/// tables. Databases that an administrator must create are left out.
+void printDatabases(const ClusterPlan &plan, const PreparedDatabases &prepared,
                     const CommandContext &context)
 {
     for (const DatabaseServer &server : databaseServers(plan)) {
@@ -31,14 +32,16 @@ void printDatabases(const ClusterPlan &plan, const PreparedDatabases &done,
             !unsupportedScheme(server.plan, connection).isEmpty())
             continue;
         for (const PlannedDatabase &database : plannedDatabases(server.plan))
-            context.print((done.created.contains(database.name) ? u"created  "_s : u"there    "_s) +
-                          database.name);
+            context.print(
+                (prepared.created.contains(database.name) ? u"created  "_s : u"there    "_s) +
+                database.name);
     }
-    for (const QString &name : done.initialized)
+    for (const QString &name : prepared.initialized)
         context.print(u"tables   "_s + name);
 }
 
-/// The SQL for the other servers, and what their administrators do with it.
+/// Prints the SQL and the instructions for each server whose databases an administrator must
+/// create.
 void printForAdministrators(const ClusterWork &work, const CommandContext &context)
 {
     for (const ClusterPlan &server : serversNeedingAdministrator(work.plan)) {
@@ -56,24 +59,24 @@ void printForAdministrators(const ClusterWork &work, const CommandContext &conte
 
 void createDatabases(ClusterWork &work, CommandContext &context)
 {
-    if (!addSecrets(work, passwordsToCreate(work.plan), context))
+    if (!addSecrets(work, passwordNamesForCreation(work.plan), context))
         return;
-    const Result<PreparedDatabases> done =
+    const Result<PreparedDatabases> prepared =
         context.flag(u"--tables"_s)
             ? prepareDatabases(work)
             : createMissingDatabases({work.plan, work.profile, work.secrets})
                   .map([](const QStringList &created) {
                       return PreparedDatabases{created, {}};
                   });
-    if (!done)
-        return context.stop(ExitFailure, done.error());
-    printDatabases(work.plan, *done, context);
+    if (!prepared)
+        return context.stop(ExitFailure, prepared.error());
+    printDatabases(work.plan, *prepared, context);
     printForAdministrators(work, context);
 }
 
 void runDatabases(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
     if (context.flag(u"--create"_s))

@@ -22,11 +22,12 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
             {u"diff"_s, diff.unified}};
 }
 
-/// What was written into the homes, and what became of it. Somebody's edit is the difference that
-/// counts.
-void showSides(const QList<NodePlan> &nodes, CommandContext &context)
+/// Prints two diffs for each deployed file: original to deployed, and deployed to current. Only a
+/// file that was edited after the deployment affects the exit code.
+void printDeployedDiffs(const QList<NodePlan> &nodes, CommandContext &context)
 {
-    const auto show = [&](const QString &nodeId, const FileChange &file, const DiffSides &sides) {
+    const auto printDiffs = [&](const QString &nodeId, const FileChange &file,
+                                const DiffSides &sides) {
         const FileDiff diff = diffOf(nodeId, file, Passwords::Masked, sides);
         if (diff.unified.isEmpty())
             return;
@@ -47,72 +48,73 @@ void showSides(const QList<NodePlan> &nodes, CommandContext &context)
         for (const WrittenFile &file : *files) {
             const QByteArray &written = file.written;
             const auto isBinary = file.stock.contains('\0') || written.contains('\0');
-            show(node.id, {file.path, file.stock, written, {}, file.isNew, isBinary, {}},
-                 {u"stock"_s, u"written"_s});
-            show(node.id, {file.path, written, file.now, {}, false, isBinary, {}},
-                 {u"written"_s, u"now"_s});
+            printDiffs(node.id, {file.path, file.stock, written, {}, file.isNew, isBinary, {}},
+                       {u"stock"_s, u"written"_s});
+            printDiffs(node.id, {file.path, written, file.now, {}, false, isBinary, {}},
+                       {u"written"_s, u"now"_s});
             if (written != file.now)
-                context.exitCode = ExitNo;
+                context.exitCode = ExitNegative;
         }
     }
     context.endItems();
 }
 
-QList<NodePlan> nodesNamed(const ClusterWork &work, const QString &only)
+QList<NodePlan> selectedNodes(const ClusterWork &work, const QString &selectedId)
 {
     QList<NodePlan> nodes = work.plan.nodes;
-    if (!only.isEmpty())
-        nodes.removeIf([&only](const NodePlan &node) { return node.id != only; });
+    if (!selectedId.isEmpty())
+        nodes.removeIf([&selectedId](const NodePlan &node) { return node.id != selectedId; });
     return nodes;
 }
 
 void runDiff(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
-    const QString only = context.text(u"--node"_s);
-    if (!only.isEmpty() && work->plan.node(only) == nullptr) {
+    const QString selectedId = context.text(u"--node"_s);
+    if (!selectedId.isEmpty() && work->plan.node(selectedId) == nullptr) {
         const QString text = Text::tr("node \"%1\" is not in the plan");
-        return context.stop(ExitUsage, {text.arg(only), work->planFile});
+        return context.stop(ExitUsage, {text.arg(selectedId), work->planFile});
     }
     if (context.flag(u"--sides"_s))
-        return showSides(nodesNamed(*work, only), context);
+        return printDeployedDiffs(selectedNodes(*work, selectedId), context);
     ClusterWork preview = *work;
     preview.isPreview = true;
     QList<NodeStart> starts = startsAsTheyAre(preview);
-    if (!only.isEmpty())
-        starts.removeIf([&only](const NodeStart &start) { return start.node.id != only; });
+    if (!selectedId.isEmpty())
+        starts.removeIf(
+            [&selectedId](const NodeStart &start) { return start.node.id != selectedId; });
     const std::optional<PackSurveys> packs = surveyPacks(starts, *work, context);
     if (!packs)
         return;
     if (!addPlanSecrets(*work, haveOwnPasswords(starts, *work->profile), context))
         return;
     preview.secrets = work->secrets;
-    const auto show = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
+    const auto printDiffs = [&](const NodeChanges &node, const QList<FileDiff> &diffs) {
         for (qsizetype i = 0; i < diffs.size(); ++i) {
             if (context.wantsJson())
                 context.items.append(toJson(node.nodeId, node.files[i], diffs[i]));
             else
                 context.printText(diffs[i].unified);
-            context.exitCode = ExitNo;
+            context.exitCode = ExitNegative;
         }
         for (const QString &note : node.notes)
             context.message(node.nodeId + u": "_s + note);
     };
-    const auto newTask = [&show]() -> NodeTask {
-        return [&show, compared = std::make_shared<NodeDiffs>()](
+    const auto newTask = [&printDiffs]() -> NodeTask {
+        return [&printDiffs, nodeDiffs = std::make_shared<NodeDiffs>()](
                    int /*index*/, const NodeChanges &node,
                    const CancelCheck & /*isCancelled*/) -> Result<JobEnd> {
             QList<FileDiff> diffs;
             for (const FileChange &file : node.files)
-                diffs.append(compared->diffFor(node.nodeId, file));
-            return [&show, node, diffs] { show(node, diffs); };
+                diffs.append(nodeDiffs->diffFor(node.nodeId, file));
+            return [&printDiffs, node, diffs] { printDiffs(node, diffs); };
         };
     };
     if (const Result<> done = forEachNode(preview, starts, newTask); !done)
         return context.stop(done.error());
-    warnOfPacks(*work, *packs, context);
+    printPackWarnings(*work, *packs, context);
     context.endItems();
 }
 

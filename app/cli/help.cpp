@@ -9,15 +9,15 @@ namespace das {
 
 namespace {
 
-constexpr qsizetype kWidth = 80;
+constexpr qsizetype kHelpWidth = 80;
 
-/// `text` in lines that end before kWidth if they start at `column`.
-QString wrapped(const QString &text, qsizetype column)
+/// Wraps `text` at kHelpWidth. The text starts at `column`, and later lines are indented to match.
+QString wrapText(const QString &text, qsizetype column)
 {
     QString lines;
     qsizetype width = column;
     for (const QString &word : text.split(u' ')) {
-        const bool fits = width + 1 + word.size() <= kWidth;
+        const bool fits = width + 1 + word.size() <= kHelpWidth;
         if (!lines.isEmpty())
             lines += fits ? u" "_s : u'\n' + QString(column, u' ');
         width = lines.isEmpty() || !fits ? column + word.size() : width + 1 + word.size();
@@ -28,7 +28,7 @@ QString wrapped(const QString &text, qsizetype column)
 
 QString paragraph(const QString &text)
 {
-    return text.isEmpty() ? QString() : wrapped(text, 0) + u"\n\n"_s;
+    return text.isEmpty() ? QString() : wrapText(text, 0) + u"\n\n"_s;
 }
 
 QString section(const QString &title, const QList<HelpRow> &rows)
@@ -39,13 +39,13 @@ QString section(const QString &title, const QList<HelpRow> &rows)
     QString text = title + u'\n';
     for (const HelpRow &row : rows) {
         text += u"  "_s + row.name.leftJustified(row.text.isEmpty() ? 0 : width + 2);
-        text += wrapped(row.text, width + 4) + u'\n';
+        text += wrapText(row.text, width + 4) + u'\n';
     }
     return text + u'\n';
 }
 
-/// "--out DIR"
-QString callOf(const CommandOption &option)
+/// Returns the option's name with its value placeholder, such as "--out DIR".
+QString optionSyntax(const CommandOption &option)
 {
     return option.value.isEmpty() ? option.name : option.name + u' ' + option.value;
 }
@@ -55,9 +55,9 @@ HelpRow helpRow()
     return {u"-h, --help"_s, Text::tr("Prints this help")};
 }
 
-QString usage(const QString &call)
+QString usage(const QString &synopsis)
 {
-    return Text::tr("Usage: %1").arg(call) + u"\n\n"_s;
+    return Text::tr("Usage: %1").arg(synopsis) + u"\n\n"_s;
 }
 
 QString exampleSection(const QStringList &examples)
@@ -99,38 +99,38 @@ QList<HelpRow> exitCodes()
 
 HelpRow optionRow(const CommandOption &option)
 {
-    if (option.preset.isEmpty())
-        return {callOf(option), option.help};
+    if (option.defaultValue.isEmpty())
+        return {optionSyntax(option), option.help};
     const QString help = Text::tr("%1 (default: %2)");
-    return {callOf(option), help.arg(option.help, option.preset)};
+    return {optionSyntax(option), help.arg(option.help, option.defaultValue)};
 }
 
-QString argumentsOf(const Command &command)
+QString usageArguments(const Command &command)
 {
-    QString call;
+    QString synopsis;
     for (const CommandOption &option : command.options) {
         switch (option.kind) {
         case OptionKind::Required:
-            call += u' ' + callOf(option);
+            synopsis += u' ' + optionSyntax(option);
             break;
         case OptionKind::List:
-            call += u' ' + callOf(option) + u"..."_s;
+            synopsis += u' ' + optionSyntax(option) + u"..."_s;
             break;
         case OptionKind::Several:
-            call += u" ["_s + callOf(option) + u" ...]"_s;
+            synopsis += u" ["_s + optionSyntax(option) + u" ...]"_s;
             break;
         case OptionKind::Text:
         case OptionKind::Flag:
-            call += u" ["_s + callOf(option) + u']';
+            synopsis += u" ["_s + optionSyntax(option) + u']';
             break;
         }
     }
-    return call;
+    return synopsis;
 }
 
-QString synopsisOf(const Command &command)
+QString verbSynopsis(const Command &command)
 {
-    return u"das-setup "_s + command.name + argumentsOf(command);
+    return u"das-setup "_s + command.name + usageArguments(command);
 }
 
 QString programHelp(const QList<Command> &commands)
@@ -153,15 +153,15 @@ QString programHelp(const QList<Command> &commands)
 
 QString verbHelp(const Command &command)
 {
-    QList<HelpRow> positions;
+    QList<HelpRow> positionalRows;
     QList<HelpRow> options;
     for (const CommandOption &option : command.options)
-        (option.isPositional() ? positions : options).append(optionRow(option));
+        (option.isPositional() ? positionalRows : options).append(optionRow(option));
     options.append(helpRow());
     QString text =
-        usage(synopsisOf(command)) + paragraph(command.description) + paragraph(command.details);
-    if (!positions.isEmpty())
-        text += section(Text::tr("Arguments:"), positions);
+        usage(verbSynopsis(command)) + paragraph(command.description) + paragraph(command.details);
+    if (!positionalRows.isEmpty())
+        text += section(Text::tr("Arguments:"), positionalRows);
     text += section(Text::tr("Options:"), options);
     return text + exampleSection(command.examples).chopped(1);
 }

@@ -10,23 +10,23 @@ struct HelpRow {
     QString text;
 };
 
-/// Returns the calls that set up a new cluster, in order.
+/// Returns the command lines that set up a new cluster, in order.
 QList<HelpRow> firstSteps();
 QList<HelpRow> environmentVariables();
 QList<HelpRow> exitCodes();
 /// Returns the row of an option, such as "--out DIR", with its default value if it has one.
 HelpRow optionRow(const CommandOption &option);
 
-/// What `das-setup --help` prints.
+/// Returns the text that `das-setup --help` prints.
 QString programHelp(const QList<Command> &commands);
 
-/// What `das-setup VERB --help` prints.
+/// Returns the text that `das-setup VERB --help` prints.
 QString verbHelp(const Command &command);
 
-/// Returns the part of a call after the command's name, with a leading space: " PLAN [--json]".
-QString argumentsOf(const Command &command);
+/// Returns the synopsis after the command's name, with a leading space: " PLAN [--json]".
+QString usageArguments(const Command &command);
 
-/// The call of a verb: "das-setup diff PLAN [--node ID] [--json]".
-QString synopsisOf(const Command &command);
+/// Returns the synopsis of a verb, such as "das-setup diff PLAN [--node ID] [--json]".
+QString verbSynopsis(const Command &command);
 
 } // namespace das

@@ -16,48 +16,49 @@ namespace das {
 
 namespace {
 
-void report(const QList<Issue> &issues, CommandContext &context)
+void reportIssues(const QList<Issue> &issues, CommandContext &context)
 {
-    for (const Issue &found : issues) {
-        if (found.severity == Severity::Error)
-            context.exitCode = ExitNo;
+    for (const Issue &issue : issues) {
+        if (issue.severity == Severity::Error)
+            context.exitCode = ExitNegative;
         if (!context.wantsJson()) {
-            context.message(lineOf(found));
+            context.message(formatIssue(issue));
             continue;
         }
-        QJsonObject object = objectOf(found);
-        object.insert(u"file"_s, found.place.file);
-        object.insert(u"line"_s, found.place.line);
+        QJsonObject object = issueToJson(issue);
+        object.insert(u"file"_s, issue.place.file);
+        object.insert(u"line"_s, issue.place.line);
         context.items.append(object);
     }
     context.endItems();
 }
 
-/// Says what the import waits for, and whether it may continue with that.
-bool isAnswered(RemoteImport &remote, const CommandContext &context)
+/// Asks the user the import's pending question. Returns false if the user declines or cannot be
+/// asked.
+bool answerQuestion(RemoteImport &remote, const CommandContext &context)
 {
     const auto count = static_cast<int>(remote.subjects().size());
-    const auto isAgreed = [&](const QString &word, const QString &option, const QString &question) {
+    const auto confirm = [&](const QString &word, const QString &option, const QString &question) {
         for (const QString &subject : remote.subjects())
             context.message(word.leftJustified(12) + subject);
-        const bool isYes = context.flag(option) || context.isAgreed(question);
+        const bool isYes = context.flag(option) || context.askYesNo(question);
         if (!isYes && !context.isAtTerminal())
             context.message(Text::tr("Skipped; %1 answers the question: %2").arg(option, question));
         return isYes;
     };
     switch (remote.question()) {
     case RemoteImport::Question::HostKeys:
-        return isAgreed(u"new key"_s, u"--new-keys"_s,
-                        Text::tr("%n unknown host keys. Trust them?", nullptr, count));
+        return confirm(u"new key"_s, u"--new-keys"_s,
+                       Text::tr("%n unknown host keys. Trust them?", nullptr, count));
     case RemoteImport::Question::Members:
-        return isAgreed(u"member"_s, u"--yes"_s,
-                        Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
+        return confirm(u"member"_s, u"--yes"_s,
+                       Text::tr("Sign in to %n more hosts of the cluster?", nullptr, count));
     case RemoteImport::Question::SudoPassword:
     case RemoteImport::Question::None:
         break;
     }
     const QString question = Text::tr("Password for sudo on %1").arg(remote.subjects().value(0));
-    const QString password = promptFor(question, context).value_or(QString());
+    const QString password = promptForPassword(question, context).value_or(QString());
     remote.setSudoPassword(password);
     if (password.isEmpty())
         context.message(Text::tr("Skipped: %1 needs a password for sudo, or another SSH user")
@@ -69,14 +70,15 @@ std::optional<ImportedCluster> importOverSsh(const QStringList &addresses, const
                                              const QString &folder, CommandContext &context)
 {
     RemoteImport remote(addresses, context.text(u"--settings"_s));
-    const auto never = [] { return false; };
-    Result<> ran = remote.run(never);
-    for (; ran && remote.question() != RemoteImport::Question::None; ran = remote.run(never)) {
-        if (!isAnswered(remote, context))
+    const auto neverCancel = [] { return false; };
+    Result<> runResult = remote.run(neverCancel);
+    for (; runResult && remote.question() != RemoteImport::Question::None;
+         runResult = remote.run(neverCancel)) {
+        if (!answerQuestion(remote, context))
             remote.decline();
     }
-    const Result<ImportedCluster> imported =
-        ran.and_then([&] { return remote.import(folder, context.text(u"--product"_s), paths); });
+    const Result<ImportedCluster> imported = runResult.and_then(
+        [&] { return remote.import(folder, context.text(u"--product"_s), paths); });
     if (!imported)
         context.stop(ExitFailure, imported.error());
     return imported ? std::optional(*imported) : std::nullopt;
@@ -106,8 +108,8 @@ void runImport(CommandContext &context)
         (isSshAddress(word) && !QFileInfo::exists(word) ? addresses : paths).append(word);
     const QString file = context.text(u"--out"_s);
     const QString folder = newSnapshotFolder();
-    // Without a file, the plan that is printed names them there.
-    const auto tidy =
+    // Without --out, keep the snapshot folder, because the printed plan refers to the files in it.
+    const auto removeSnapshots =
         qScopeGuard([&] { return file.isEmpty() || QDir(folder).removeRecursively(); });
     const std::optional<ImportedCluster> imported =
         addresses.isEmpty() ? importPaths(paths, context)
@@ -123,7 +125,7 @@ void runImport(CommandContext &context)
     } else if (!context.wantsJson()) {
         context.printJson(planToJson(imported->plan));
     }
-    report(imported->issues, context);
+    reportIssues(imported->issues, context);
 }
 
 } // namespace

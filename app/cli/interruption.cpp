@@ -6,34 +6,34 @@ namespace das {
 
 namespace {
 
-std::atomic_bool asked = false;
-static_assert(std::atomic_bool::is_always_lock_free); // so that a handler may set it
+std::atomic_bool wasSignalReceived = false;
+static_assert(std::atomic_bool::is_always_lock_free); // Required for use in a signal handler.
 
 } // namespace
 
 Interruption::Interruption()
 {
-    asked = false;
+    wasSignalReceived = false;
     struct sigaction action {};
-    action.sa_handler = [](int) { asked = true; };
+    action.sa_handler = [](int) { wasSignalReceived = true; };
     action.sa_flags = SA_RESTART;
-    ::sigaction(SIGINT, &action, &m_onInterrupt);
-    ::sigaction(SIGTERM, &action, &m_onTerminate);
-    ::sigaction(SIGHUP, &action, &m_onHangUp);
-    if (m_onHangUp.sa_handler == SIG_IGN) // nohup: it is to go on
-        ::sigaction(SIGHUP, &m_onHangUp, nullptr);
+    ::sigaction(SIGINT, &action, &m_previousSigint);
+    ::sigaction(SIGTERM, &action, &m_previousSigterm);
+    ::sigaction(SIGHUP, &action, &m_previousSighup);
+    if (m_previousSighup.sa_handler == SIG_IGN) // Under nohup, keep ignoring SIGHUP.
+        ::sigaction(SIGHUP, &m_previousSighup, nullptr);
 }
 
 Interruption::~Interruption()
 {
-    ::sigaction(SIGINT, &m_onInterrupt, nullptr);
-    ::sigaction(SIGTERM, &m_onTerminate, nullptr);
-    ::sigaction(SIGHUP, &m_onHangUp, nullptr);
+    ::sigaction(SIGINT, &m_previousSigint, nullptr);
+    ::sigaction(SIGTERM, &m_previousSigterm, nullptr);
+    ::sigaction(SIGHUP, &m_previousSighup, nullptr);
 }
 
-bool Interruption::isAsked() const
+bool Interruption::isRequested() const
 {
-    return asked;
+    return wasSignalReceived;
 }
 
 } // namespace das

@@ -6,20 +6,20 @@
 
 namespace das {
 
-/// As long as it lives, Ctrl-C, SIGTERM and the end of the terminal do not end the program: what
-/// runs asks for them and leaves nothing half done.
+/// Catches SIGINT, SIGTERM and SIGHUP during its lifetime. A long operation polls isRequested() and
+/// stops at a safe point, so that it leaves nothing half written.
 class Interruption {
 public:
     Interruption();
     ~Interruption();
     Q_DISABLE_COPY_MOVE(Interruption)
 
-    bool isAsked() const;
+    bool isRequested() const;
 
 private:
-    struct sigaction m_onInterrupt {};
-    struct sigaction m_onTerminate {};
-    struct sigaction m_onHangUp {};
+    struct sigaction m_previousSigint {};
+    struct sigaction m_previousSigterm {};
+    struct sigaction m_previousSighup {};
 };
 
 } // namespace das

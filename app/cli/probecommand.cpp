@@ -13,10 +13,10 @@ namespace das {
 
 namespace {
 
-/// Longer than anybody waits, and far from overflowing.
-constexpr double kMaxBudgetSeconds = 3600;
+/// The largest value of --timeout. The limit keeps the conversion to milliseconds from overflowing.
+constexpr double kMaxTimeoutSeconds = 3600;
 
-QString lineOf(const ProbeReport &report)
+QString formatProbeReport(const ProbeReport &report)
 {
     QString line = probeStatusName(report.status) + u"  "_s + report.probe + u"  "_s +
                    report.target + u"  "_s + report.title + u": "_s + report.summary;
@@ -25,7 +25,7 @@ QString lineOf(const ProbeReport &report)
     return line;
 }
 
-QJsonObject objectOf(const ProbeReport &report)
+QJsonObject probeReportToJson(const ProbeReport &report)
 {
     return {{u"probe"_s, report.probe},
             {u"check"_s, report.check},
@@ -46,33 +46,34 @@ QStringList probeNames()
     return names;
 }
 
-/// The names of --only, each of which is one of the catalog's. That of the databases once was
-/// "mysql".
-Result<QStringList> namesOf(const QString &only)
+/// Parses the comma-separated test names of --only, and fails if a name is unknown. "mysql" is
+/// accepted as the former name of the database test.
+Result<QStringList> parseProbeNames(const QString &only)
 {
-    const QStringList known = probeNames();
+    const QStringList knownNames = probeNames();
     QStringList names;
     for (const QString &part : only.split(u',', Qt::SkipEmptyParts)) {
         const QString trimmed = part.trimmed();
         const QString name = trimmed == "mysql"_L1 ? QString(kDatabaseProbe) : trimmed;
-        if (!known.contains(name))
-            return fail(Text::tr("--only: unknown test %1; use %2").arg(name, known.join(", "_L1)));
+        if (!knownNames.contains(name))
+            return fail(
+                Text::tr("--only: unknown test %1; use %2").arg(name, knownNames.join(", "_L1)));
         names.append(name);
     }
     return names;
 }
 
-Result<std::chrono::milliseconds> budgetOf(const QString &seconds)
+Result<std::chrono::milliseconds> parseTimeout(const QString &seconds)
 {
     bool isNumber = false;
     const double value = seconds.toDouble(&isNumber);
-    if (!isNumber || !(value > 0) || value > kMaxBudgetSeconds)
+    if (!isNumber || !(value > 0) || value > kMaxTimeoutSeconds)
         return fail(Text::tr("--timeout: %1 is not valid; enter 0 to 3600 seconds").arg(seconds));
     return std::chrono::milliseconds(std::max<qint64>(1, qint64(value * 1000)));
 }
 
-/// The passwords that the chosen probes sign in with.
-QStringList secretsNeeded(const ClusterPlan &plan, const QStringList &only)
+/// Returns the names of the passwords that the selected connection tests need.
+QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &only)
 {
     QStringList needed;
     const auto isChosen = [&only](const QString &name) {
@@ -85,20 +86,20 @@ QStringList secretsNeeded(const ClusterPlan &plan, const QStringList &only)
     return needed;
 }
 
-void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds budget,
+void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout,
               CommandContext &context)
 {
     ProbeRunner runner;
     QList<QFuture<ProbeReport>> futures;
     futures.reserve(tasks.size());
     for (const ProbeTask &task : tasks)
-        futures.append(runner.start(task, budget));
+        futures.append(runner.start(task, timeout));
     for (QFuture<ProbeReport> &future : futures) {
         future.waitForFinished();
         for (const ProbeReport &report : future.results()) {
             if (report.status == ProbeStatus::Failed)
-                context.exitCode = ExitNo;
-            context.printItem(lineOf(report), objectOf(report));
+                context.exitCode = ExitNegative;
+            context.printItem(formatProbeReport(report), probeReportToJson(report));
         }
     }
     context.endItems();
@@ -106,16 +107,16 @@ void runTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds budget,
 
 void runProbe(CommandContext &context)
 {
-    const Result<QStringList> only = namesOf(context.text(u"--only"_s));
+    const Result<QStringList> only = parseProbeNames(context.text(u"--only"_s));
     if (!only)
         return context.stop(ExitUsage, only.error());
-    const Result<std::chrono::milliseconds> budget = budgetOf(context.text(u"--timeout"_s));
-    if (!budget)
-        return context.stop(ExitUsage, budget.error());
-    std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
-    if (!work || !addSecrets(*work, secretsNeeded(work->plan, *only), context))
+    const Result<std::chrono::milliseconds> timeout = parseTimeout(context.text(u"--timeout"_s));
+    if (!timeout)
+        return context.stop(ExitUsage, timeout.error());
+    std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
+    if (!work || !addSecrets(*work, requiredPasswordNames(work->plan, *only), context))
         return;
-    runTasks(probeTasks({work->plan, work->profile, work->secrets}, *only), *budget, context);
+    runTasks(probeTasks({work->plan, work->profile, work->secrets}, *only), *timeout, context);
 }
 
 } // namespace

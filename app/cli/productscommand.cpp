@@ -13,7 +13,8 @@ void runProducts(CommandContext &context)
 {
     const Result<QList<ProductProfile>> profiles = loadProfiles();
     if (!profiles)
-        return context.stop(context.flag(u"--check"_s) ? ExitNo : ExitFailure, profiles.error());
+        return context.stop(context.flag(u"--check"_s) ? ExitNegative : ExitFailure,
+                            profiles.error());
     for (const ProductProfile &profile : *profiles)
         context.printItem(profile.id + u'\t' + profile.title,
                           {{u"id"_s, profile.id}, {u"title"_s, profile.title}});

@@ -58,8 +58,9 @@ void refuse(const QList<EditedFile> &edited, CommandContext &context)
         context.message(file.home + u'/' + file.path + u": "_s +
                         Text::tr("was edited after the last deployment"));
     }
-    context.stop(ExitNo, {Text::tr("nothing was changed; --force restores the files and keeps a "
-                                   "backup of the edited ones")});
+    context.stop(ExitNegative,
+                 {Text::tr("nothing was changed; --force restores the files and keeps a "
+                           "backup of the edited ones")});
 }
 
 void removeRestored(const QStringList &homes, CommandContext &context)

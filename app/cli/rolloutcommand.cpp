@@ -66,7 +66,7 @@ ProgressCallback progressPrinter(const Interruption &interruption, const Command
                 context.message(line);
             told.insert(node.node, line);
         }
-        if (interruption.isAsked() && !std::exchange(isStopping, true))
+        if (interruption.isRequested() && !std::exchange(isStopping, true))
             context.message(
                 Text::tr("Stopping after the current step. Running servers keep running"));
         return !isStopping;
@@ -80,7 +80,7 @@ RolloutAccess accessOf(const CommandContext &context)
                          .settings = context.text(u"--settings"_s)};
     if (!access.owner.isEmpty())
         access.sudoPassword =
-            promptFor(Text::tr("Password for sudo on the nodes (may be empty)"), context)
+            promptForPassword(Text::tr("Password for sudo on the nodes (may be empty)"), context)
                 .value_or(QString());
     return access;
 }
@@ -96,7 +96,7 @@ bool areKeysAccepted(const QList<NodeProgress> &nodes, const CommandContext &con
         context.message(u"new key     %1  %2"_s.arg(node.node, node.newKey));
     }
     return context.flag(u"--new-keys"_s) ||
-           context.isAgreed(Text::tr("%n unknown host keys. Trust them?", nullptr, count));
+           context.askYesNo(Text::tr("%n unknown host keys. Trust them?", nullptr, count));
 }
 
 /// Names the nodes that the plan has no more, and asks whether they may be taken out.
@@ -106,7 +106,7 @@ bool mayLeave(const RolloutEnd &end, const CommandContext &context)
         if (!node.due.isEmpty())
             context.message(lineOf(node));
     }
-    return context.isAgreed(
+    return context.askYesNo(
         Text::tr("%n nodes are not in the plan. Stop their servers and restore the original files?",
                  nullptr, int(end.leaving)));
 }
@@ -128,7 +128,7 @@ std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd
     while (end && std::ranges::any_of(end->nodes, isNewHost)) { // a slow one may show up later
         if (!areKeysAccepted(end->nodes, context)) {
             context.stop(
-                ExitNo,
+                ExitNegative,
                 {Text::tr("nothing was changed; use --new-keys to trust unknown host keys")});
             return std::nullopt;
         }
@@ -137,7 +137,7 @@ std::optional<Result<RolloutEnd>> runAsked(const std::function<Result<RolloutEnd
         end = run();
     }
     if (end && !end->other.isEmpty()) {
-        if (!context.isAgreed(Text::tr("Another deployment has not finished (%1). Continue anyway?")
+        if (!context.askYesNo(Text::tr("Another deployment has not finished (%1). Continue anyway?")
                                   .arg(end->other))) {
             context.stop(ExitUsage, {Text::tr("nothing was changed; --yes answers the question")});
             return std::nullopt;
@@ -171,14 +171,14 @@ void printNodes(const QList<NodeProgress> &nodes, RolloutKind kind, const Comman
 
 void runRollout(CommandContext &context)
 {
-    std::optional<ClusterWork> work = loadSoundPlan(context);
+    std::optional<ClusterWork> work = loadValidPlan(context);
     if (!work)
         return;
     if (const Result<> fits = checkRollout(work->plan); !fits)
         return context.stop(ExitUsage, fits.error());
     if (const Result<QString> ansible = findAnsible(); !ansible)
         return context.stop(ExitUsage, ansible.error());
-    if (!work->source.isEmpty() && !openPackOf(*work, work->source, context))
+    if (!work->source.isEmpty() && !openProductPack(*work, work->source, context))
         return;
     if (context.flag(u"--back"_s) && context.flag(u"--dry-run"_s))
         return context.stop(ExitUsage, {Text::tr("--dry-run cannot be used with --back")});
@@ -187,7 +187,7 @@ void runRollout(CommandContext &context)
     if (needsSecrets && !addPlanSecrets(*work, false, context))
         return;
     if (kind == RolloutKind::PutBack && !context.flag(u"--yes"_s) &&
-        !context.isAgreed(
+        !context.askYesNo(
             Text::tr("Restore the files as they were before the last deployment? Servers "
                      "that it started stop; all others restart.")))
         return context.stop(ExitUsage, {Text::tr("nothing was changed; use --yes to confirm")});
@@ -216,7 +216,7 @@ void runRollout(CommandContext &context)
         context.message(Text::tr(
             "To start the stopped nodes again, run `das-setup rollout` with the previous plan"));
     if (!end->isDone)
-        context.exitCode = ExitNo;
+        context.exitCode = ExitNegative;
 }
 
 } // namespace

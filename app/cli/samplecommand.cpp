@@ -13,8 +13,8 @@ namespace das {
 
 namespace {
 
-/// Writes the plan and the pack that it starts from, so that everything can be tried with nothing
-/// downloaded.
+/// Writes the sample plan and a small sample pack to `folder`, so that the user can try every verb
+/// without downloading the product.
 void writeSample(ClusterPlan plan, const QString &folder, CommandContext &context)
 {
     const Result<QString> zipPath = writeSamplePack(folder);

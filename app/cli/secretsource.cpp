@@ -26,36 +26,37 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// Turns the terminal's echo off as long as it lives.
+/// Turns off the terminal's echo for the lifetime of the object.
 class NoEcho {
 public:
     NoEcho()
     {
-        m_isTerminal = tcgetattr(STDIN_FILENO, &m_before) == 0;
-        termios quiet = m_before;
-        quiet.c_lflag &= ~tcflag_t(ECHO);
+        m_isTerminal = tcgetattr(STDIN_FILENO, &m_savedSettings) == 0;
+        termios noEchoSettings = m_savedSettings;
+        noEchoSettings.c_lflag &= ~tcflag_t(ECHO);
         if (m_isTerminal)
-            tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet);
+            tcsetattr(STDIN_FILENO, TCSAFLUSH, &noEchoSettings);
     }
     ~NoEcho()
     {
         if (m_isTerminal)
-            tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_before);
+            tcsetattr(STDIN_FILENO, TCSAFLUSH, &m_savedSettings);
     }
     Q_DISABLE_COPY_MOVE(NoEcho)
 
 private:
-    termios m_before{};
+    termios m_savedSettings{};
     bool m_isTerminal = false;
 };
 
-/// Those of plan/secrets.h; further ones are "connections.NAME.password" and
-/// "databases.PURPOSE.password".
+/// Returns whether `key` is a password name from plan/secrets.h, or has the form
+/// "connections.NAME.password" or "databases.PURPOSE.password".
 bool isPasswordName(const QString &key)
 {
-    const bool isFurther = key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
+    const bool hasKnownPrefix =
+        key.startsWith("connections."_L1) || key.startsWith("databases."_L1);
     return key == kDatabasePasswordName || key == kSvnPasswordName ||
-           (isFurther && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
+           (hasKnownPrefix && key.endsWith(".password"_L1) && key.count(u'.') >= 2);
 }
 
 Result<> readSecretsFile(const QString &path, Secrets &secrets)
@@ -63,9 +64,10 @@ Result<> readSecretsFile(const QString &path, Secrets &secrets)
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
         return tl::unexpected(bytes.error());
-    constexpr QFileDevice::Permissions kOthers = QFileDevice::ReadGroup | QFileDevice::WriteGroup |
-                                                 QFileDevice::ReadOther | QFileDevice::WriteOther;
-    if (QFileInfo(path).permissions() & kOthers)
+    constexpr QFileDevice::Permissions kGroupAndOtherAccess =
+        QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ReadOther |
+        QFileDevice::WriteOther;
+    if (QFileInfo(path).permissions() & kGroupAndOtherAccess)
         return fail(Text::tr("other users can access this file; run chmod 600 on it"), path);
     const Result<JsonNode> tree = parseJson(*bytes, path);
     if (!tree)
@@ -86,21 +88,22 @@ Result<> readSecretsFile(const QString &path, Secrets &secrets)
     return {};
 }
 
-/// Asks for all that is still missing at once: a ring that is locked asks its owner only once.
-void readRing(const QStringList &names, const ClusterPlan &plan, const CommandContext &context,
-              Secrets &secrets)
+/// Adds the passwords in `names` that `secrets` lacks from the keyring. All requests are sent
+/// together, so that a locked keyring prompts the user only once.
+void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
+                     const CommandContext &context, Secrets &secrets)
 {
     QEventLoop loop;
-    int open = 0;
+    int pendingCount = 0;
     for (const QString &name : names) {
         const QString key = keyringKey(plan, name);
         if (secrets.contains(name) || key.isEmpty())
             continue;
-        ++open;
-        context.streams.ring->read(key, [&, name](const KeyringReply &answer) {
-            if (answer.kind == KeyringReply::Done)
-                secrets.insert(name, answer.password);
-            if (--open == 0)
+        ++pendingCount;
+        context.streams.keyring->read(key, [&, name](const KeyringReply &reply) {
+            if (reply.kind == KeyringReply::Done)
+                secrets.insert(name, reply.password);
+            if (--pendingCount == 0)
                 loop.quit();
         });
     }
@@ -108,13 +111,13 @@ void readRing(const QStringList &names, const ClusterPlan &plan, const CommandCo
         if (context.isAtTerminal())
             context.message(Text::tr("Waiting for the keyring. You may have to unlock it."));
     });
-    if (open > 0)
+    if (pendingCount > 0)
         loop.exec();
 }
 
 } // namespace
 
-std::optional<QString> promptFor(const QString &name, const CommandContext &context)
+std::optional<QString> promptForPassword(const QString &name, const CommandContext &context)
 {
     if (!context.isAtTerminal())
         return std::nullopt;
@@ -128,8 +131,9 @@ std::optional<QString> promptFor(const QString &name, const CommandContext &cont
 
 namespace {
 
-/// Where databases are accounts, one password mostly does for all of them.
-bool isAskedFor(const QString &name, const ClusterPlan &plan)
+/// Returns whether to prompt for an optional password. There is no prompt if each database is a
+/// database user (schema), because such users usually share one password.
+bool shouldPromptFor(const QString &name, const ClusterPlan &plan)
 {
     return std::ranges::none_of(sharedDatabases(), [&](const SharedDatabase &shared) {
         return databasePasswordName(shared.key) == name &&
@@ -137,7 +141,7 @@ bool isAskedFor(const QString &name, const ClusterPlan &plan)
     });
 }
 
-Error isNeeded(const QString &name)
+Error missingPasswordError(const QString &name)
 {
     const char *variable = name == kDatabasePasswordName ? kDatabasePasswordVariable
                            : name == kSvnPasswordName    ? kSvnPasswordVariable
@@ -160,28 +164,28 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &neede
         if (!read)
             return tl::unexpected(read.error());
     }
-    const QString first = u"connections.%1.password"_s.arg(plan.connection().name);
-    if (secrets.contains(first) && !secrets.contains(kDatabasePasswordName))
-        secrets.insert(kDatabasePasswordName, secrets.take(first));
+    const QString firstConnectionKey = u"connections.%1.password"_s.arg(plan.connection().name);
+    if (secrets.contains(firstConnectionKey) && !secrets.contains(kDatabasePasswordName))
+        secrets.insert(kDatabasePasswordName, secrets.take(firstConnectionKey));
     for (const auto &[name, password] : context.streams.environment.asKeyValueRange()) {
         if ((needed + optional).contains(name) && !secrets.contains(name))
             secrets.insert(name, password);
     }
-    if (context.streams.ring != nullptr)
-        readRing(needed + optional, plan, context, secrets);
+    if (context.streams.keyring != nullptr)
+        readFromKeyring(needed + optional, plan, context, secrets);
     for (const QString &name : needed) {
         if (secrets.contains(name))
             continue;
-        const std::optional<QString> value = promptFor(name, context);
+        const std::optional<QString> value = promptForPassword(name, context);
         if (!value)
-            return tl::unexpected(isNeeded(name));
+            return tl::unexpected(missingPasswordError(name));
         secrets.insert(name, *value);
     }
     for (const QString &name : optional) {
-        if (secrets.contains(name) || !isAskedFor(name, plan))
+        if (secrets.contains(name) || !shouldPromptFor(name, plan))
             continue;
         const QString question = Text::tr("%1 (press Enter to keep the current one)").arg(name);
-        if (const QString value = promptFor(question, context).value_or(QString());
+        if (const QString value = promptForPassword(question, context).value_or(QString());
             !value.isEmpty())
             secrets.insert(name, value);
     }
@@ -202,9 +206,10 @@ bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &co
 
 bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context)
 {
-    const QStringList usual = missingSecrets(work.plan, {});
-    return areOptional ? addSecrets(work, {}, context, usual + optionalSecretNames(work.plan))
-                       : addSecrets(work, usual, context, optionalSecretNames(work.plan));
+    const QStringList requiredNames = missingSecrets(work.plan, {});
+    return areOptional
+               ? addSecrets(work, {}, context, requiredNames + optionalSecretNames(work.plan))
+               : addSecrets(work, requiredNames, context, optionalSecretNames(work.plan));
 }
 
 } // namespace das

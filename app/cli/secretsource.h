@@ -4,24 +4,25 @@
 
 namespace das {
 
-/// Finds the passwords of a plan, first found first: in `secretsFile` unless that
-/// is empty, in the environment and the keyring of the context, there under the accounts of
-/// `plan`, at a prompt on a terminal. `needed` is what missingSecrets() gives: names of
-/// plan/secrets.h, "svn.password". One that is needed and not found is an error that names it;
-/// those in `optional` can be left out. Errors never hold a value.
+/// Collects the passwords of a plan. The first source that has a password wins: `secretsFile`
+/// (unless empty), the environment, the keyring, and finally a prompt on the terminal.
+///
+/// `needed` and `optional` are password names from plan/secrets.h, such as "svn.password". Fails if
+/// a needed password is not found, or if the file is unreadable, invalid or accessible to other
+/// users. An error never contains a password.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &needed,
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optional = {});
 
-/// Gives them to `work`, with the file that --secrets names. On failure says why, leaves ExitUsage
-/// and returns false.
+/// Stores the result of readSecrets() in `work`, using the file from --secrets. On failure, prints
+/// the error, sets ExitUsage and returns false.
 bool addSecrets(ClusterWork &work, const QStringList &needed, CommandContext &context,
                 const QStringList &optional = {});
 
-/// The same of all passwords of its plan. `areOptional`: none is asked for or missed.
+/// Calls addSecrets() for all passwords of the plan. With `areOptional`, any of them may be absent.
 bool addPlanSecrets(ClusterWork &work, bool areOptional, CommandContext &context);
 
-/// Asks for a password on the terminal, without showing it; nothing where nobody can be asked.
-std::optional<QString> promptFor(const QString &name, const CommandContext &context);
+/// Prompts for a password without echoing it. Returns nothing if there is no terminal or no input.
+std::optional<QString> promptForPassword(const QString &name, const CommandContext &context);
 
 } // namespace das

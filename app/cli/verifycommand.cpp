@@ -92,7 +92,7 @@ void report(const QList<NodeVerdict> &verdicts, CommandContext &context)
 
 void runVerify(CommandContext &context)
 {
-    const std::optional<ClusterWork> work = loadKnownPlan(context.planFile(), context);
+    const std::optional<ClusterWork> work = loadSupportedPlan(context.planFile(), context);
     if (!work)
         return;
     if (work->plan.nodes.isEmpty())
@@ -111,7 +111,7 @@ void runVerify(CommandContext &context)
     if (std::ranges::none_of(nodes, hasLog))
         context.exitCode = ExitFailure;
     if (context.exitCode == ExitDone && !std::ranges::all_of(verdicts, &NodeVerdict::isFine))
-        context.exitCode = ExitNo;
+        context.exitCode = ExitNegative;
 }
 
 } // namespace

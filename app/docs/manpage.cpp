@@ -33,7 +33,7 @@ QList<HelpRow> optionRows(const Command &command)
 
 QString manSynopsis(const Program &program)
 {
-    return boldLine(program.command.name) + roffLine(argumentsOf(program.command).trimmed());
+    return boldLine(program.command.name) + roffLine(usageArguments(program.command).trimmed());
 }
 
 QString manOptions(const Program &program)
@@ -50,7 +50,7 @@ QString manVerbs(const Program &program)
 {
     QString lines;
     for (const Command &verb : program.verbs) {
-        lines += u".SS "_s + roffLine(verb.name) + boldLine(synopsisOf(verb));
+        lines += u".SS "_s + roffLine(verb.name) + boldLine(verbSynopsis(verb));
         lines += u".PP\n"_s + roffLine(verb.description + u'.');
         if (!verb.details.isEmpty())
             lines += roffLine(verb.details);

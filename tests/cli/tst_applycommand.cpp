@@ -114,7 +114,7 @@ private slots:
         const test::Tree before = test::snapshotTree(homes());
 
         const CliRun refused = restore({});
-        QCOMPARE(refused.exitCode, int(ExitNo));
+        QCOMPARE(refused.exitCode, int(ExitNegative));
         QVERIFY2(refused.out.contains("-<!-- by hand -->"), refused.out.constData());
         QVERIFY(!refused.out.contains("secret"));
         QCOMPARE(test::firstDifference(test::snapshotTree(homes()), before), QString());
@@ -371,7 +371,7 @@ private slots:
         QVERIFY_OK(writeFile(axis2, readFile(axis2).value() + "<!-- by hand -->\n", kPublicFile));
         const CliRun edited =
             runVerb({u"diff"_s, planFile(), u"--sides"_s, u"--node"_s, u"indexer1"_s, u"--json"_s});
-        QCOMPARE(edited.exitCode, int(ExitNo));
+        QCOMPARE(edited.exitCode, int(ExitNegative));
         QStringList sides;
         QString diffs;
         for (const QJsonValue &value : QJsonDocument::fromJson(edited.out).array()) {

@@ -132,7 +132,7 @@ private slots:
             QVERIFY(QDir().rename(path(u"packs/wso2das-3.0.0-sample"_s), node.home));
         }
         const CliRun before = runVerb({u"diff"_s, file});
-        QCOMPARE(before.exitCode, int(ExitNo));
+        QCOMPARE(before.exitCode, int(ExitNegative));
         for (const NodePlan &node : plan.nodes)
             QVERIFY(unzip(path(u"out/"_s + node.id + u".zip"_s), node.home));
         const CliRun after = runVerb({u"diff"_s, file});
@@ -161,7 +161,7 @@ private slots:
         QCOMPARE(holders, QStringList({u"analytics-datasources.xml"_s, u"carbon.xml"_s,
                                        u"master-datasources.xml"_s, u"metrics-datasources.xml"_s}));
         const CliRun diff = runVerb({u"diff"_s, m_plan});
-        QCOMPARE(diff.exitCode, int(ExitNo));
+        QCOMPARE(diff.exitCode, int(ExitNegative));
         QVERIFY(!(diff.out + diff.err).contains("-secret"));
     }
 
@@ -321,7 +321,7 @@ private slots:
         const CliRun check = runVerb({u"check"_s, file});
         QCOMPARE(check.exitCode, int(ExitDone));
         const CliRun diff = runVerb({u"diff"_s, file});
-        QCOMPARE(diff.exitCode, int(ExitNo));
+        QCOMPARE(diff.exitCode, int(ExitNegative));
         const CliRun bundle = runVerb({u"bundle"_s, file, u"--out"_s, path(u"out"_s)});
         QCOMPARE(bundle.exitCode, int(ExitDone));
         for (const QByteArray &line : inPack) {
@@ -350,14 +350,14 @@ private slots:
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.source = u"wso2das-3.0.0-sample.zip"_s;
         const CliRun other = runVerb({u"check"_s, saved(plan)});
-        QCOMPARE(other.exitCode, int(ExitNo));
+        QCOMPARE(other.exitCode, int(ExitNegative));
         QVERIFY2(other.out.contains("error  pack.product  source  The product pack is WSO2 DAS "
                                     "3.0.0, but the plan is for WSO2 DAS 3.1.0. Change the plan"),
                  other.out.constData());
         QVERIFY_OK(writeFile(path(u"bad.zip"_s), "PK", kPublicFile));
         plan.source = u"bad.zip"_s;
         const CliRun bad = runVerb({u"check"_s, saved(plan)});
-        QCOMPARE(bad.exitCode, int(ExitNo));
+        QCOMPARE(bad.exitCode, int(ExitNegative));
         QVERIFY2(bad.out.contains("error  pack.unusable  source  "), bad.out.constData());
         plan.source = u"absent.zip"_s; // it may be on another machine
         QCOMPARE(runVerb({u"check"_s, saved(plan)}).exitCode, int(ExitDone));
@@ -374,7 +374,7 @@ private slots:
     void diff_prints_one_node_as_json()
     {
         const CliRun run = runVerb({u"diff"_s, sample(), u"--node"_s, u"indexer1"_s, u"--json"_s});
-        QCOMPARE(run.exitCode, int(ExitNo));
+        QCOMPARE(run.exitCode, int(ExitNegative));
         const QJsonArray array = QJsonDocument::fromJson(run.out).array();
         QVERIFY(array.size() > 5);
         for (const QJsonValue &value : array) {

@@ -81,11 +81,12 @@ QString verbsPage()
         const QString text = command.description + u". "_s + command.details;
         list += u"| [`%1`](#%1) | %2 |\n"_s.arg(command.name, command.description);
         verbs += u"\n## "_s + command.name + u"\n\n"_s + text.trimmed() + u'\n' +
-                 block({synopsisOf(command)}) + u"\n| option | meaning |\n| --- | --- |\n"_s;
+                 block({verbSynopsis(command)}) + u"\n| option | meaning |\n| --- | --- |\n"_s;
         for (const CommandOption &option : command.options)
             verbs += u"| `%1` | %2%3 |\n"_s.arg(
                 (option.name + u' ' + option.value).trimmed(), option.help,
-                option.preset.isEmpty() ? QString() : u"; by default "_s + option.preset);
+                option.defaultValue.isEmpty() ? QString()
+                                              : u"; by default "_s + option.defaultValue);
         verbs += u"\nFor example:\n"_s + block(command.examples);
     }
     return u"# The verbs of das-setup\n\n| verb | does |\n| --- | --- |\n"_s + list + verbs;
@@ -114,7 +115,7 @@ void TestHelp::every_verb_has_help()
         const CliRun run = runVerb({command.name, u"--help"_s});
         QCOMPARE(run.exitCode, 0);
         const QString help = QString::fromUtf8(run.out);
-        QVERIFY(help.startsWith(u"Usage: "_s + synopsisOf(command)));
+        QVERIFY(help.startsWith(u"Usage: "_s + verbSynopsis(command)));
         QVERIFY2(!command.examples.isEmpty(), qPrintable(command.name));
         QCOMPARE(optionsIn(help), optionsOf(command) + QSet{u"--help"_s});
         for (const CommandOption &option : command.options) {
@@ -122,7 +123,7 @@ void TestHelp::every_verb_has_help()
                          !option.value.isEmpty(),
                      qPrintable(option.name));
             QVERIFY(help.simplified().contains(option.help));
-            QVERIFY(help.contains(option.preset));
+            QVERIFY(help.contains(option.defaultValue));
         }
         for (const QString &line : help.split(u'\n')) {
             if (!line.contains(u"das-setup "_s))
@@ -196,7 +197,7 @@ void TestHelp::man_page_lists_every_verb()
     QSet<QString> all{u"--help"_s, u"--version"_s};
     for (const Command &command : commands()) {
         const QString section = manSection(page, u".SS "_s + command.name + u'\n');
-        QVERIFY2(section.contains(synopsisOf(command)), qPrintable(command.name));
+        QVERIFY2(section.contains(verbSynopsis(command)), qPrintable(command.name));
         for (const CommandOption &option : command.options)
             QVERIFY2(section.contains(u"\n.TP\n"_s + option.name), qPrintable(option.name));
         for (const QString &example : command.examples)

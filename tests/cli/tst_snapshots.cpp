@@ -455,7 +455,7 @@ private slots:
         import();
         addNodeLike(u"indexer1"_s);
         save();
-        QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitNo));
+        QCOMPARE(runVerb({u"diff"_s, planFile()}).exitCode, int(ExitNegative));
         const CliRun refused = runVerb({u"bundle"_s, planFile(), u"--out"_s, path(u"zips"_s)});
         QVERIFY2(refused.err.contains("snapshot.sh --with-secrets"), refused.err.constData());
         takeSnapshot(u"indexer1"_s, {u"--with-secrets"_s});
