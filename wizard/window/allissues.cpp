@@ -12,8 +12,8 @@ namespace das {
 
 namespace {
 
-constexpr qreal kAllWidth = 84;  // x
-constexpr qreal kAllHeight = 18; // G
+constexpr qreal kIssuesPopoverWidth = 84;  // In character widths.
+constexpr qreal kIssuesPopoverHeight = 18; // In line heights.
 
 } // namespace
 
@@ -24,7 +24,7 @@ AllIssues::AllIssues(WizardPages &pages, QWidget *window)
 {
     setObjectName(u"allFindings"_s);
     m_list->setFrameShape(QFrame::NoFrame);
-    m_list->setMinimumHeight(Grid(this).lines(kAllHeight));
+    m_list->setMinimumHeight(Grid(this).lines(kIssuesPopoverHeight));
     newLayout<QVBoxLayout>(content())->addWidget(m_list);
     connect(m_list, &IssuesView::chosen, this, [this](const QString &where) {
         hide();
@@ -47,7 +47,7 @@ void AllIssues::toggle(QWidget *anchor)
     }
     m_list->setRows(rows);
     m_list->selectFirst();
-    openAt(anchor, Grid(this).chars(kAllWidth));
+    openAt(anchor, Grid(this).chars(kIssuesPopoverWidth));
     m_anchor = anchor;
     qApp->installEventFilter(this);
 }
@@ -62,11 +62,11 @@ void AllIssues::chooseNext(const PlanPage &current, bool forward)
     const qsizetype count = issues.size();
     if (count == 0)
         return;
-    const auto last = std::ranges::find(issues, m_last, &Issue::message);
+    const auto last = std::ranges::find(issues, m_lastChosenMessage, &Issue::message);
     qsizetype next = forward ? 0 : count - 1;
     if (last != issues.end())
         next = (last - issues.begin() + (forward ? 1 : count - 1)) % count;
-    m_last = issues[next].message;
+    m_lastChosenMessage = issues[next].message;
     emit chosen(issues[next].where);
 }
 

@@ -8,22 +8,22 @@ class IssuesView;
 class PlanPage;
 class WizardPages;
 
-/// Every issue of the plan in the order of the steps: all at once, or one after the other. The
-/// list holds nothing that was typed: a click elsewhere closes it.
+/// A popover that lists all issues of the plan in step order, and lets the user step through them.
+/// It contains no user input, so a click outside closes it.
 class AllIssues : public Popover {
     Q_OBJECT
 
 public:
     AllIssues(WizardPages &pages, QWidget *window);
 
-    /// Opens at that button, or closes where it was open.
+    /// Opens the popover at the widget `anchor`, or closes the popover if it is open.
     void toggle(QWidget *anchor);
-    /// Chooses the issue after or before the one that it chose last: of this page, and of the
-    /// whole plan once it has none.
+    /// Emits chosen() for the issue after or before the one chosen last. Cycles through the issues
+    /// of the `current` page, or through those of all pages if that page has none.
     void chooseNext(const PlanPage &current, bool forward);
 
 signals:
-    /// The user wants to see the field of that key of the plan.
+    /// Emitted when the user chooses an issue. `where` is the plan key of the field to show.
     void chosen(const QString &where);
 
 protected:
@@ -32,9 +32,9 @@ protected:
 
 private:
     WizardPages &m_pages;
-    QWidget *m_anchor = nullptr; ///< closes it by itself
+    QWidget *m_anchor = nullptr; ///< The button that toggles the popover. eventFilter() ignores it.
     IssuesView *m_list;
-    QString m_last; ///< the message of the one that was chosen last
+    QString m_lastChosenMessage; ///< The message of the issue that chooseNext() chose last.
 };
 
 } // namespace das

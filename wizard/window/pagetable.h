@@ -12,15 +12,15 @@ namespace das {
 class PlanPage;
 class PlanSession;
 
-/// One step of the wizard.
+/// Describes one step of the wizard and how to create its page.
 struct PageEntry {
-    QString id; ///< "nodes"; the page's objectName is "page-nodes"
+    QString id; ///< The step ID, such as "nodes". The page's object name is then "page-nodes".
     StepSection section;
-    std::function<QString()> title; ///< in the language that the program speaks now
+    std::function<QString()> title; ///< Returns the step's title in the current language.
     std::function<PlanPage *(PlanSession &)> create;
 };
 
-/// Every page of the wizard, in order. A new page is a row here, and its title in
+/// Returns all pages of the wizard in order. To add a page, add a row to this table and a title to
 /// steps/stepnames.cpp.
 const QList<PageEntry> &pageTable();
 

@@ -29,13 +29,13 @@ PlanFiles::PlanFiles(PlanSession &session, Dialogs &dialogs, QObject *parent)
 
 void PlanFiles::open(const QString &path)
 {
-    saveFirst([this, path] {
+    offerToSave([this, path] {
         const auto openFile = [this](const QString &file) {
             if (const Result<> read = m_session.open(file); !read) {
                 m_dialogs->showError(tr("Cannot open the plan"), read.error());
                 return;
             }
-            noteFile();
+            addToRecentPlans();
             emit opened();
         };
         if (path.isEmpty())
@@ -45,11 +45,11 @@ void PlanFiles::open(const QString &path)
     });
 }
 
-void PlanFiles::begin(const ClusterPlan &plan, const std::function<void()> &begun)
+void PlanFiles::startUnsavedPlan(const ClusterPlan &plan, const std::function<void()> &onStarted)
 {
-    saveFirst([this, plan, begun] {
+    offerToSave([this, plan, onStarted] {
         m_session.start(plan, true);
-        begun();
+        onStarted();
     });
 }
 
@@ -63,27 +63,27 @@ void PlanFiles::saveAs()
     saveThen([] {}, true);
 }
 
-void PlanFiles::saveFirst(const std::function<void()> &then)
+void PlanFiles::offerToSave(const std::function<void()> &onDone)
 {
     if (!m_session.isModified())
-        return then();
-    m_dialogs->askToSave(m_session.name(), [this, then](SaveAnswer answer) {
+        return onDone();
+    m_dialogs->askToSave(m_session.name(), [this, onDone](SaveAnswer answer) {
         if (answer == SaveAnswer::Save)
-            saveThen(then, m_session.filePath().isEmpty());
+            saveThen(onDone, m_session.filePath().isEmpty());
         else if (answer == SaveAnswer::CloseWithoutSaving)
-            then();
+            onDone();
     });
 }
 
-void PlanFiles::saveThen(const std::function<void()> &then, bool askForFile)
+void PlanFiles::saveThen(const std::function<void()> &onDone, bool askForFile)
 {
-    const auto save = [this, then](const QString &path) {
+    const auto save = [this, onDone](const QString &path) {
         if (const Result<> saved = m_session.save(path); !saved) {
             m_dialogs->showError(tr("Cannot save the plan"), saved.error());
             return;
         }
-        noteFile();
-        then();
+        addToRecentPlans();
+        onDone();
     };
     if (!askForFile && !m_session.isFileChanged())
         return save(m_session.filePath());
@@ -91,18 +91,18 @@ void PlanFiles::saveThen(const std::function<void()> &then, bool askForFile)
         return m_dialogs->confirm(
             tr("%1 has changed on disk").arg(m_session.name()),
             tr("Saving overwrites these changes. To keep both versions, use \"Save as\"."),
-            tr("&Overwrite"), tr("Cancel"), [this, save](bool replaces) {
-                if (replaces)
+            tr("&Overwrite"), tr("Cancel"), [this, save](bool shouldOverwrite) {
+                if (shouldOverwrite)
                     save(m_session.filePath());
             });
-    const QString proposal = m_session.filePath().isEmpty()
-                                 ? u"cluster.dasplan"_s
-                                 : QFileInfo(m_session.filePath()).fileName();
-    m_dialogs->saveFile(tr("Save plan"), planFilter(), u"plans"_s, proposal, save);
+    const QString suggestedName = m_session.filePath().isEmpty()
+                                      ? u"cluster.dasplan"_s
+                                      : QFileInfo(m_session.filePath()).fileName();
+    m_dialogs->saveFile(tr("Save plan"), planFilter(), u"plans"_s, suggestedName, save);
 }
 
-/// The next new plan is likely to be for the same product.
-void PlanFiles::noteFile()
+/// Adds the plan file to the recent plans, and makes its product the default for new plans.
+void PlanFiles::addToRecentPlans()
 {
     addRecentPlan(m_session.filePath());
     rememberProduct(m_session.plan().product);
@@ -134,8 +134,8 @@ void PlanFiles::offerRecovery()
                              : QFileInfo(recovered->filePath).completeBaseName();
     m_dialogs->confirm(tr("%1 has unsaved changes").arg(name),
                        tr("DAS Setup closed before you saved them."), tr("&Discard"),
-                       tr("&Recover"), [this, plan = *recovered](bool discards) {
-                           if (!discards) {
+                       tr("&Recover"), [this, plan = *recovered](bool shouldDiscard) {
+                           if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
                                m_session.setFollows(plan.follows);
                            }

@@ -9,36 +9,38 @@ namespace das {
 
 class PlanSession;
 
-/// Opens and saves the plan of a session, with the questions that belong to it.
+/// Implements the window's Open, Save and recovery actions, including their dialogs.
 class PlanFiles : public QObject {
     Q_OBJECT
 
 public:
     PlanFiles(PlanSession &session, Dialogs &dialogs, QObject *parent = nullptr);
 
-    /// In place of those given first; not owned.
+    /// Replaces the dialogs that were passed to the constructor. Does not take ownership.
     void setDialogs(Dialogs &dialogs) { m_dialogs = &dialogs; }
 
-    /// Asks for the file if `path` is empty.
+    /// Opens a plan after offering to save the current one. Shows a file dialog if `path` is empty.
     void open(const QString &path = {});
-    /// Begins a plan that has no file yet; calls `begun` once it is the session's.
-    void begin(const ClusterPlan &plan, const std::function<void()> &begun);
+    /// Makes `plan` the session's unsaved plan after offering to save the current one, and then
+    /// calls `onStarted`.
+    void startUnsavedPlan(const ClusterPlan &plan, const std::function<void()> &onStarted);
     void save();
     void saveAs();
-    /// Calls `then` at once, or after the question whether to save.
-    void saveFirst(const std::function<void()> &then);
-    /// Offers what was left behind by a session that ended without saving.
+    /// Offers to save unsaved changes, if there are any, and then calls `onDone`. Does not call
+    /// `onDone` if the user cancels or saving fails.
+    void offerToSave(const std::function<void()> &onDone);
+    /// Offers to recover the unsaved plan of a program that crashed, if there is such a plan.
     void offerRecovery();
-    /// Of a window: a plan that is dropped there is opened.
+    /// Opens a plan file that is dropped on the watched window.
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 signals:
-    /// A plan was read from its file.
+    /// Emitted after a plan file has been opened successfully.
     void opened();
 
 private:
-    void saveThen(const std::function<void()> &then, bool askForFile);
-    void noteFile();
+    void saveThen(const std::function<void()> &onDone, bool askForFile);
+    void addToRecentPlans();
 
     PlanSession &m_session;
     Dialogs *m_dialogs;

@@ -27,10 +27,10 @@ namespace das {
 
 SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     : m_session(session),
-      m_ownDialogs(std::make_unique<Dialogs>(this)),
-      m_dialogs(m_ownDialogs.get()),
+      m_defaultDialogs(std::make_unique<Dialogs>(this)),
+      m_dialogs(m_defaultDialogs.get()),
       m_files(new PlanFiles(session, *m_dialogs, this)),
-      m_homes(std::make_unique<HomeWatch>(session)),
+      m_homeWatch(std::make_unique<HomeWatch>(session)),
       m_restore(new HomeRestore(this)),
       m_pages(new WizardPages(*this, session, pages)),
       m_steps(new StepModel(this))
@@ -38,13 +38,13 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
     prepareForScreenReaders();
     setWindowFlags(Qt::Window);
     setAcceptDrops(true);
-    installEventFilter(m_files); // which opens plans that are dropped
+    installEventFilter(m_files); // PlanFiles opens plan files that are dropped on the window.
     setWizardStyle(QWizard::ModernStyle);
     setOption(QWizard::ExtendedWatermarkPixmap);
     setOption(QWizard::NoCancelButton);
     setOption(QWizard::NoBackButtonOnStartPage);
     m_footer = new WizardFooter(*this);
-    connect(m_footer, &WizardFooter::reasonClicked, this, &SetupWizard::focusCulprit);
+    connect(m_footer, &WizardFooter::reasonClicked, this, &SetupWizard::focusFirstIssue);
     connect(m_footer, &WizardFooter::backClicked, this, [this] { goToNeighbour(false); });
     connect(m_files, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
     addSidePanel();
@@ -58,7 +58,8 @@ SetupWizard::SetupWizard(PlanSession &session, const QList<PageEntry> &pages)
 
 SetupWizard::~SetupWizard()
 {
-    // A field that loses the focus still reports to its page and to this window.
+    // Hide before the members are destroyed, because a field that loses the focus still notifies
+    // its page and this window.
     hide();
 }
 
@@ -88,7 +89,7 @@ bool SetupWizard::isReachable(const QString &stepId) const
     return id >= 0 && m_pages->isReachable(id);
 }
 
-bool SetupWizard::isHeld() const
+bool SetupWizard::isNavigationBlocked() const
 {
     return currentId() >= 0 && currentPlanPage()->blocksNavigation();
 }
@@ -99,7 +100,7 @@ bool SetupWizard::goToStep(const QString &stepId)
         return true;
     if (!isReachable(stepId))
         return false;
-    page(stepId); // QWizard has to know it
+    page(stepId); // Creates the page, so that QWizard can show it.
     // setCurrentId() leaves skipped pages in the history, after which Next does nothing.
     setStartId(m_pages->idOf(stepId));
     restart();
@@ -130,11 +131,12 @@ void SetupWizard::setDialogs(Dialogs &dialogs)
 
 void SetupWizard::offerRecovery()
 {
-    // The last question is on top: unsaved changes come before where they lead.
+    // The dialog opened last is on top, so the user is asked about unsaved changes first.
     RolloutMarker::tellLeftBehind(*m_dialogs, [this](const QString &planFile) {
         if (m_session.filePath() != planFile)
             m_files->open(planFile);
-        if (m_session.filePath() == planFile) // else there are changes to be saved first
+        // The plan is not open yet if the user is first being asked to save changes.
+        if (m_session.filePath() == planFile)
             goToStep(u"write"_s);
     });
     m_restore->offerLeftBehind(*m_dialogs);
@@ -143,7 +145,7 @@ void SetupWizard::offerRecovery()
 
 void SetupWizard::newPlan()
 {
-    m_files->saveFirst([this] {
+    m_files->offerToSave([this] {
         m_session.start(das::newPlan());
         goToStep(stepIds().first());
     });
@@ -153,31 +155,31 @@ void SetupWizard::keyPressEvent(QKeyEvent *event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->key() == Qt::Key_Escape) {
-        closeOpenPart();
+        closeOpenPopover();
         return event->accept();
     }
     const QWidget *focus = QApplication::focusWidget();
-    const bool isOneLine = qobject_cast<const QLineEdit *>(focus) != nullptr ||
-                           qobject_cast<const QAbstractSpinBox *>(focus) != nullptr ||
-                           qobject_cast<const QAbstractButton *>(focus) != nullptr;
-    if (isEnter && !isOneLine)
+    const bool acceptsEnter = qobject_cast<const QLineEdit *>(focus) != nullptr ||
+                              qobject_cast<const QAbstractSpinBox *>(focus) != nullptr ||
+                              qobject_cast<const QAbstractButton *>(focus) != nullptr;
+    if (isEnter && !acceptsEnter)
         return event->accept();
     QWizard::keyPressEvent(event);
 }
 
 void SetupWizard::closeEvent(QCloseEvent *event)
 {
-    if (isHeld())
+    if (isNavigationBlocked())
         return event->ignore();
     if (m_mayClose || !m_session.isModified()) {
-        rememberPlace(*this);
+        saveWizardGeometry(*this);
         event->accept();
         return;
     }
     event->ignore();
-    m_files->saveFirst([this] {
+    m_files->offerToSave([this] {
         m_mayClose = true;
-        // Not from inside this event: a window that is being closed ignores close().
+        // Queue the call, because Qt ignores close() while it is delivering a close event.
         QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
     });
 }
@@ -196,24 +198,25 @@ void SetupWizard::paintEvent(QPaintEvent *event)
     if (std::exchange(m_isPainted, true))
         return;
     QMetaObject::invokeMethod(&m_session, &PlanSession::check, Qt::QueuedConnection);
-    m_pages->makeRest();
+    m_pages->createRemainingPages();
 }
 
 void SetupWizard::changeEvent(QEvent *event)
 {
     QWizard::changeEvent(event);
-    const bool touchesFrame = event->type() == QEvent::StyleChange ||
+    const bool affectsFrame = event->type() == QEvent::StyleChange ||
                               event->type() == QEvent::FontChange ||
                               event->type() == QEvent::PaletteChange;
-    if (touchesFrame && isVisible())
+    if (affectsFrame && isVisible())
         trimWizardFrame(*this);
 }
 
 void SetupWizard::connectPages()
 {
-    connect(m_pages, &WizardPages::made, this, [this](PlanPage *page) { connectPage(*page); });
-    connect(m_pages, &WizardPages::allMade, this, [this] {
-        setTabOrders(); // the first page is complete only now
+    connect(m_pages, &WizardPages::pageCreated, this,
+            [this](PlanPage *page) { connectPage(*page); });
+    connect(m_pages, &WizardPages::allPagesCreated, this, [this] {
+        setTabOrders(); // The first page has all of its widgets only now.
         refresh();
         emit opened();
     });
@@ -229,17 +232,17 @@ void SetupWizard::connectPage(PlanPage &page)
     connect(&page, &PlanPage::goToFieldRequested, this, &SetupWizard::goToField);
     connect(&page, &PlanPage::stepRequested, this, &SetupWizard::goToStep);
     connect(&page, &PlanPage::openPlanRequested, m_files, &PlanFiles::open);
-    connect(&page, &PlanPage::newPlanRequested, m_files, &PlanFiles::begin);
+    connect(&page, &PlanPage::newPlanRequested, m_files, &PlanFiles::startUnsavedPlan);
 }
 
 void SetupWizard::addSidePanel()
 {
     auto *menu = createPlanMenu(*this, *m_files);
-    m_side = new SidePanel(*m_steps, m_session.undoStack(), menu, this);
-    setSideWidget(m_side);
-    connect(m_side, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
-    connect(m_side, &SidePanel::allIssuesRequested, this,
-            [this] { allIssues().toggle(m_side->issuesButton()); });
+    m_sidePanel = new SidePanel(*m_steps, m_session.undoStack(), menu, this);
+    setSideWidget(m_sidePanel);
+    connect(m_sidePanel, &SidePanel::stepChosen, this, &SetupWizard::goToStep);
+    connect(m_sidePanel, &SidePanel::allIssuesRequested, this,
+            [this] { allIssues().toggle(m_sidePanel->issuesButton()); });
 }
 
 void SetupWizard::connectSession()
@@ -255,11 +258,11 @@ void SetupWizard::connectSession()
 
 void SetupWizard::pageEntered(int id)
 {
-    if (id < 0) // restart() passes through "no page"
+    if (id < 0) // restart() briefly sets the current page ID to -1.
         return;
     m_session.endMerge();
     if (m_pages->entries()[id].section != StepSection::Plan)
-        m_session.showMissing(); // nothing more is to come
+        m_session.showMissing(); // The user has left the pages where values are entered.
     refresh();
     setTabOrders();
     trimWizardFrame(*this);
@@ -275,22 +278,22 @@ void SetupWizard::refresh()
 void SetupWizard::refreshSteps()
 {
     m_steps->setSteps(m_pages->steps());
-    m_side->setCounts(countIssues(m_session.issues()));
-    // The keyboard's place in the list starts at the current step.
-    if (!m_side->stepList()->hasFocus())
-        m_side->stepList()->setCurrentIndex(m_steps->indexOfStep(currentStepId()));
+    m_sidePanel->setCounts(countIssues(m_session.issues()));
+    // Start keyboard navigation in the step list at the current step.
+    if (!m_sidePanel->stepList()->hasFocus())
+        m_sidePanel->stepList()->setCurrentIndex(m_steps->indexOfStep(currentStepId()));
 }
 
 void SetupWizard::refreshFooter()
 {
-    m_footer->setLeadsToReview(m_pages->reviewAfter(currentId()) >= 0);
+    m_footer->setLeadsToReview(m_pages->reviewPageAfter(currentId()) >= 0);
     if (const PlanPage *page = currentPlanPage())
         m_footer->showPage(*page, currentId() > 0, nextId() >= 0);
 }
 
 void SetupWizard::refreshTitle()
 {
-    m_side->setPlan(m_session.name(), m_session.fileStateText());
+    m_sidePanel->setPlan(m_session.name(), m_session.fileStateText());
     setWindowTitle(tr("%1[*] - DAS Setup").arg(m_session.name()));
     setWindowModified(m_session.isModified());
 }
@@ -300,9 +303,9 @@ void SetupWizard::setTabOrders()
     const PlanPage *page = currentPlanPage();
     if (page == nullptr)
         return;
-    // Page, footer, side panel: Qt would start with the footer.
+    // The tab order is page, footer, side panel. By default, Qt would start with the footer.
     QList<QWidget *> stops = page->tabStops();
-    stops += m_footer->tabStops() + m_side->tabStops();
+    stops += m_footer->tabStops() + m_sidePanel->tabStops();
     for (qsizetype i = 0; i + 1 < stops.size(); ++i)
         setTabOrder(stops[i], stops[i + 1]);
 }
@@ -318,11 +321,11 @@ void SetupWizard::goToNeighbour(bool forward)
 
 int SetupWizard::nextId() const
 {
-    if (const int review = m_pages->reviewAfter(currentId()); review >= 0)
+    if (const int review = m_pages->reviewPageAfter(currentId()); review >= 0)
         return review;
     for (int id = currentId() + 1; id < m_pages->entries().size(); ++id) {
-        // QWizard asks before there are more pages than the first.
-        if (m_pages->madeAt(id) == nullptr || m_pages->isNeeded(id))
+        // QWizard calls nextId() before the later pages exist, so assume that those are needed.
+        if (m_pages->existingPage(id) == nullptr || m_pages->isNeeded(id))
             return id;
     }
     return -1;
@@ -330,19 +333,19 @@ int SetupWizard::nextId() const
 
 bool SetupWizard::validateCurrentPage()
 {
-    for (int id = currentId() + 1; id < m_pages->reviewAfter(currentId()); ++id)
+    for (int id = currentId() + 1; id < m_pages->reviewPageAfter(currentId()); ++id)
         m_session.markVisited(stepIds()[id]);
     if (nextId() >= 0)
-        m_pages->at(nextId()); // QWizard goes there itself
+        m_pages->at(nextId()); // Creates the next page, which QWizard is about to show.
     return QWizard::validateCurrentPage();
 }
 
-void SetupWizard::focusCulprit()
+void SetupWizard::focusFirstIssue()
 {
     PlanPage *page = currentPlanPage();
     if (!page->missingValueIssues().isEmpty())
         m_session.showMissing();
-    const QList<Issue> issues = page->pageIssues(); // errors first
+    const QList<Issue> issues = page->pageIssues(); // Errors are sorted first.
     if (!issues.isEmpty())
         page->focusField(issues.first().where);
     else if (page->reasonNotReady().isEmpty())
@@ -351,12 +354,12 @@ void SetupWizard::focusCulprit()
 
 AllIssues &SetupWizard::allIssues()
 {
-    if (m_issues == nullptr) {
-        m_issues = new AllIssues(*m_pages, this);
-        connect(m_issues, &AllIssues::chosen, this, &SetupWizard::goToField);
-        connect(this, &QWizard::currentIdChanged, m_issues, &QWidget::hide);
+    if (m_issuesPopover == nullptr) {
+        m_issuesPopover = new AllIssues(*m_pages, this);
+        connect(m_issuesPopover, &AllIssues::chosen, this, &SetupWizard::goToField);
+        connect(this, &QWizard::currentIdChanged, m_issuesPopover, &QWidget::hide);
     }
-    return *m_issues;
+    return *m_issuesPopover;
 }
 
 void SetupWizard::goToNextIssue(bool forward)
@@ -365,14 +368,14 @@ void SetupWizard::goToNextIssue(bool forward)
         allIssues().chooseNext(*currentPlanPage(), forward);
 }
 
-QList<QWidget *> SetupWizard::parts() const
+QList<QWidget *> SetupWizard::focusAreas() const
 {
-    QList<QWidget *> parts{m_side->stepList()};
-    parts += currentPlanPage()->tabStops().mid(0, 1);
-    if (m_side->issuesButton()->isEnabled())
-        parts.append(m_side->issuesButton());
-    parts.append(m_footer->mainButton());
-    return parts;
+    QList<QWidget *> focusAreas{m_sidePanel->stepList()};
+    focusAreas += currentPlanPage()->tabStops().mid(0, 1);
+    if (m_sidePanel->issuesButton()->isEnabled())
+        focusAreas.append(m_sidePanel->issuesButton());
+    focusAreas.append(m_footer->mainButton());
+    return focusAreas;
 }
 
 void SetupWizard::showHelp()
@@ -387,7 +390,7 @@ void SetupWizard::showAbout()
                         tr("Sets up clusters of WSO2 DAS and EI Analytics."));
 }
 
-void SetupWizard::closeOpenPart()
+void SetupWizard::closeOpenPopover()
 {
     for (Popover *popover : findChildren<Popover *>()) {
         if (popover->isVisible())

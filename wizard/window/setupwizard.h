@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Declares the main window of das-setup-wizard, which connects the pages to the side panel, the
+/// footer and the plan menu. WizardWindow creates it, and wizard tests drive it directly.
 #include "page/dialogs.h"
 #include "session/plansession.h"
 #include "window/pagetable.h"
@@ -20,7 +23,7 @@ class StepModel;
 class WizardFooter;
 class WizardPages;
 
-/// The window: side panel, pages of the page table, footer. Any page can be gone to in any order.
+/// The main window, with a side panel, the pages and a footer. Pages can be visited in any order.
 class SetupWizard : public QWizard {
     Q_OBJECT
 
@@ -29,46 +32,50 @@ public:
     ~SetupWizard() override;
 
     QStringList stepIds() const;
+    /// Returns the ID of the current step, or an empty string if no page is shown yet.
     QString currentStepId() const;
+    /// Returns the page of a step, creating it if necessary, or nullptr if the ID is unknown.
     PlanPage *page(const QString &stepId) const;
-    /// False if the step is not reachable yet.
+    /// Shows a step. Returns false if the ID is unknown or the current page blocks navigation.
     bool goToStep(const QString &stepId);
     bool isReachable(const QString &stepId) const;
-    /// Goes to the page that shows that key of the plan file and focuses its field.
+    /// Shows the page that edits the plan key `where`, and focuses the field for that key.
     void goToField(const QString &where);
-    /// Goes to the drawing of a plan whose nodes are all entered.
+    /// Shows the topology page if the plan has nodes and all of them have an address.
     void showOpenedPlan();
 
-    /// In place of the desktop's dialogs; not owned.
+    /// Replaces the desktop's dialogs, for example in tests. Does not take ownership.
     void setDialogs(Dialogs &dialogs);
     PlanFiles &files() const { return *m_files; }
 
     void newPlan();
-    /// What a start of the program offers: plans and homes that an earlier one left unfinished.
+    /// Offers to recover the unsaved plans and interrupted deployments of earlier program runs.
     void offerRecovery();
 
-    /// To the step after or before the current one, as Next and Back do.
+    /// Goes to the next or previous step that the plan needs. An incomplete page blocks going
+    /// forward.
     void goToNeighbour(bool forward);
-    /// To the next issue of the whole plan, or to what the page has to go through.
+    /// Goes to the next or previous item of the page if it has such items, or else to an issue.
     void goToNextIssue(bool forward);
-    /// What F6 visits: side list, page, issues, footer.
-    QList<QWidget *> parts() const;
+    /// Returns the widgets that F6 cycles through: step list, page, issues button and footer.
+    QList<QWidget *> focusAreas() const;
     void showHelp();
     void showAbout();
 
     int nextId() const override;
     bool validateCurrentPage() override;
-    /// Enter only acts in a one-line field or on a button; Escape closes what is open.
+    /// Ignores Enter unless a single-line field or a button has the focus. Escape closes an open
+    /// popover instead of the window.
     void keyPressEvent(QKeyEvent *event) override;
-    /// Whether the page that is shown must not be left at the moment (a write runs).
-    bool isHeld() const;
+    /// Returns whether the user must stay on the current page, for example during a deployment.
+    bool isNavigationBlocked() const;
     void reject() override { close(); }
     void accept() override { close(); }
 
 signals:
-    /// The window is on the screen, and each of its pages is made.
+    /// Emitted once, when the window is visible and all of its pages have been created.
     void opened();
-    /// The user wants the window in that language; empty: in that of the desktop.
+    /// Emitted when the user chooses a language. An empty `code` means the system language.
     void languageChosen(const QString &code);
 
 protected:
@@ -88,22 +95,22 @@ private:
     void refreshFooter();
     void refreshTitle();
     void setTabOrders();
-    void focusCulprit();
+    void focusFirstIssue();
     AllIssues &allIssues();
-    void closeOpenPart();
+    void closeOpenPopover();
     PlanPage *currentPlanPage() const;
 
     PlanSession &m_session;
-    std::unique_ptr<Dialogs> m_ownDialogs;
+    std::unique_ptr<Dialogs> m_defaultDialogs;
     Dialogs *m_dialogs;
     PlanFiles *m_files;
-    std::unique_ptr<HomeWatch> m_homes;
+    std::unique_ptr<HomeWatch> m_homeWatch;
     HomeRestore *m_restore;
     WizardPages *m_pages;
     StepModel *m_steps;
-    SidePanel *m_side = nullptr;
+    SidePanel *m_sidePanel = nullptr;
     WizardFooter *m_footer = nullptr;
-    AllIssues *m_issues = nullptr; ///< made when it is first asked for
+    AllIssues *m_issuesPopover = nullptr; ///< The issues popover, which is created on first use.
     bool m_mayClose = false;
     bool m_isPainted = false;
 };

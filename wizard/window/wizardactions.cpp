@@ -20,10 +20,10 @@ namespace das {
 
 namespace {
 
-/// A field would take Ctrl+Z for itself; there is one undo stack for all pages.
-class UndoKeys : public QObject {
+/// Stops text fields from handling Undo and Redo, so that these keys reach the plan's undo stack.
+class UndoKeyFilter : public QObject {
 public:
-    explicit UndoKeys(SetupWizard &wizard) : QObject(&wizard), m_wizard(wizard)
+    explicit UndoKeyFilter(SetupWizard &wizard) : QObject(&wizard), m_wizard(wizard)
     {
         qApp->installEventFilter(this);
     }
@@ -34,33 +34,33 @@ public:
             return false;
         const auto *key = static_cast<QKeyEvent *>(event);
         const auto *widget = qobject_cast<const QWidget *>(watched);
-        const bool isMeant =
+        const bool isUndoOrRedoKey =
             (key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo)) &&
             widget != nullptr && m_wizard.isAncestorOf(widget);
-        if (isMeant)
+        if (isUndoOrRedoKey)
             event->ignore();
-        return isMeant;
+        return isUndoOrRedoKey;
     }
 
 private:
     SetupWizard &m_wizard;
 };
 
-void focusNextPart(const SetupWizard &wizard, bool forward)
+void focusNextArea(const SetupWizard &wizard, bool forward)
 {
-    const QList<QWidget *> parts = wizard.parts();
+    const QList<QWidget *> focusAreas = wizard.focusAreas();
     const QWidget *focus = QApplication::focusWidget();
-    qsizetype at = parts.indexOf(focus);
-    if (at < 0 && focus != nullptr && wizard.currentPage()->isAncestorOf(focus))
-        at = 1;
-    const qsizetype count = parts.size();
-    parts[(at + (forward ? 1 : count - 1)) % count]->setFocus(Qt::ShortcutFocusReason);
+    qsizetype index = focusAreas.indexOf(focus);
+    if (index < 0 && focus != nullptr && wizard.currentPage()->isAncestorOf(focus))
+        index = 1;
+    const qsizetype count = focusAreas.size();
+    focusAreas[(index + (forward ? 1 : count - 1)) % count]->setFocus(Qt::ShortcutFocusReason);
 }
 
-/// Each language under its own name, for whoever cannot read the one that is shown.
+/// Adds an action for each language, labelled in that language so that its speakers can find it.
 void addLanguages(QMenu &menu, SetupWizard &wizard)
 {
-    auto *choices = new QActionGroup(&menu); // of which one is marked
+    auto *choices = new QActionGroup(&menu); // The group makes the actions mutually exclusive.
     const QString chosen = chosenLanguage();
     const auto add = [&menu, &wizard, &chosen, choices](const QString &text, const QString &code) {
         QAction *action = choices->addAction(menu.addAction(text));
@@ -94,25 +94,27 @@ void addColours(QMenu &menu, SetupWizard &wizard)
 
 void addWizardActions(SetupWizard &wizard, PlanSession &session)
 {
-    new UndoKeys(wizard);
-    const auto addKey = [&wizard](const QKeySequence &keys, auto function) {
+    new UndoKeyFilter(wizard);
+    const auto addShortcut = [&wizard](const QKeySequence &keys, auto function) {
         QObject::connect(new QShortcut(keys, &wizard), &QShortcut::activated, &wizard, function);
     };
     const QStringList steps = wizard.stepIds();
     for (qsizetype i = 0; i < std::min<qsizetype>(10, steps.size()); ++i) {
         const auto key = static_cast<Qt::Key>(Qt::Key_0 + (i + 1) % 10);
-        addKey(QKeyCombination(Qt::CTRL, key), [&wizard, id = steps[i]] { wizard.goToStep(id); });
+        addShortcut(QKeyCombination(Qt::CTRL, key),
+                    [&wizard, id = steps[i]] { wizard.goToStep(id); });
     }
-    addKey(QKeyCombination(Qt::ALT, Qt::Key_Left), [&wizard] { wizard.goToNeighbour(false); });
-    addKey(QKeyCombination(Qt::ALT, Qt::Key_Right), [&wizard] { wizard.goToNeighbour(true); });
-    addKey(Qt::Key_F6, [&wizard] { focusNextPart(wizard, true); });
-    addKey(QKeyCombination(Qt::SHIFT, Qt::Key_F6), [&wizard] { focusNextPart(wizard, false); });
-    addKey(Qt::Key_F8, [&wizard] { wizard.goToNextIssue(true); });
-    addKey(QKeyCombination(Qt::SHIFT, Qt::Key_F8), [&wizard] { wizard.goToNextIssue(false); });
-    addKey(QKeySequence::Undo, [&session] { session.undoStack().undo(); });
-    addKey(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z),
-           [&session] { session.undoStack().redo(); });
-    addKey(QKeyCombination(Qt::CTRL, Qt::Key_T), [&wizard] {
+    addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Left), [&wizard] { wizard.goToNeighbour(false); });
+    addShortcut(QKeyCombination(Qt::ALT, Qt::Key_Right), [&wizard] { wizard.goToNeighbour(true); });
+    addShortcut(Qt::Key_F6, [&wizard] { focusNextArea(wizard, true); });
+    addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F6),
+                [&wizard] { focusNextArea(wizard, false); });
+    addShortcut(Qt::Key_F8, [&wizard] { wizard.goToNextIssue(true); });
+    addShortcut(QKeyCombination(Qt::SHIFT, Qt::Key_F8), [&wizard] { wizard.goToNextIssue(false); });
+    addShortcut(QKeySequence::Undo, [&session] { session.undoStack().undo(); });
+    addShortcut(QKeyCombination(Qt::ControlModifier | Qt::ShiftModifier, Qt::Key_Z),
+                [&session] { session.undoStack().redo(); });
+    addShortcut(QKeyCombination(Qt::CTRL, Qt::Key_T), [&wizard] {
         if (PlanPage *page = wizard.page(wizard.currentStepId()))
             page->testConnections();
     });
@@ -122,7 +124,7 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
 {
     auto *menu = new QMenu(&wizard);
     const auto add = [menu, &wizard](const QString &text, const QKeySequence &keys, auto function) {
-        // The wizard has it, too, so that the keys work while the menu is closed.
+        // Add the action to the wizard too, so that its shortcut works while the menu is closed.
         wizard.addAction(menu->addAction(text, keys, &wizard, function));
     };
     add(SetupWizard::tr("&New plan"), QKeyCombination(Qt::CTRL, Qt::Key_N),
@@ -145,8 +147,9 @@ QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files)
     menu->addSeparator();
     add(SetupWizard::tr("&Close"), QKeyCombination(Qt::CTRL, Qt::Key_W),
         [&wizard] { wizard.close(); });
-    QObject::connect(menu, &QMenu::aboutToShow, languageMenu,
-                     [languageMenu, &wizard] { languageMenu->setEnabled(!wizard.isHeld()); });
+    QObject::connect(menu, &QMenu::aboutToShow, languageMenu, [languageMenu, &wizard] {
+        languageMenu->setEnabled(!wizard.isNavigationBlocked());
+    });
     QObject::connect(menu, &QMenu::aboutToShow, recentMenu, [recentMenu, &wizard, &files] {
         recentMenu->clear();
         const QStringList paths = recentPlans();

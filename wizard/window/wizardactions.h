@@ -8,10 +8,10 @@ class PlanFiles;
 class PlanSession;
 class SetupWizard;
 
-/// The keys that work on every page.
+/// Adds the keyboard shortcuts that work on every page.
 void addWizardActions(SetupWizard &wizard, PlanSession &session);
 
-/// The menu of the plan's name: a wizard has no menu bar. Owned by the wizard.
+/// Creates the menu that opens from the plan's name and replaces a menu bar. The wizard owns it.
 QMenu *createPlanMenu(SetupWizard &wizard, PlanFiles &files);
 
 } // namespace das

@@ -10,21 +10,22 @@ namespace das {
 
 class PlanPage;
 
-/// The row below the pages: why Next is off or what there is to look at, Back, Next.
+/// Manages the button row below the pages: Back, Next, and a flat button that shows a warning or
+/// the reason why Next is disabled.
 class WizardFooter : public QObject {
     Q_OBJECT
 
 public:
     explicit WizardFooter(QWizard &wizard);
 
-    /// In the order of the Tab key.
+    /// Returns the footer's buttons in tab order.
     QList<QWidget *> tabStops() const;
-    /// Next, or what there is while it is off.
+    /// Returns Next if it is usable, otherwise the reason button if it is visible, otherwise Back.
     QWidget *mainButton() const;
-    /// What the page lets one do. `hasBefore`, `hasAfter`: there are pages to go to.
-    void showPage(const PlanPage &page, bool hasBefore, bool hasAfter);
-    /// Whether Next reads "Review".
-    void setLeadsToReview(bool on);
+    /// Updates the buttons for `page`. The flags tell whether a previous and a next page exist.
+    void showPage(const PlanPage &page, bool hasPreviousPage, bool hasNextPage);
+    /// Sets whether the Next button is labelled "Review plan".
+    void setLeadsToReview(bool leadsToReview);
 
 signals:
     void reasonClicked();
@@ -34,8 +35,8 @@ private:
     void showReason(const QString &text, const QString &iconName);
 
     QWizard &m_wizard;
-    QToolButton *m_reason;
-    QPushButton *m_back;
+    QToolButton *m_reasonButton;
+    QPushButton *m_backButton;
 };
 
 } // namespace das

@@ -22,20 +22,21 @@ void removeMargins(const QWidget *widget)
         widget->layout()->setContentsMargins(0, 0, 0, 0);
 }
 
-/// The layout that holds the buttons: the only row inside the layout that holds the pages' frame.
-QHBoxLayout *footerOf(const QLayout &main)
+/// Returns QWizard's button layout, which is the only horizontal layout in `mainLayout`, or
+/// nullptr.
+QHBoxLayout *findButtonLayout(const QLayout &mainLayout)
 {
-    for (int i = 0; i < main.count(); ++i) {
-        if (auto *row = qobject_cast<QHBoxLayout *>(main.itemAt(i)->layout()))
+    for (int i = 0; i < mainLayout.count(); ++i) {
+        if (auto *row = qobject_cast<QHBoxLayout *>(mainLayout.itemAt(i)->layout()))
             return row;
     }
     return nullptr;
 }
 
-void flattenRuler(const QLayout &main)
+void flattenRuler(const QLayout &mainLayout)
 {
-    for (int i = 0; i < main.count(); ++i) {
-        QWidget *ruler = main.itemAt(i)->widget();
+    for (int i = 0; i < mainLayout.count(); ++i) {
+        QWidget *ruler = mainLayout.itemAt(i)->widget();
         if (ruler == nullptr || ruler->maximumHeight() != kRulerHeight)
             continue;
         QPalette palette = QApplication::palette();
@@ -57,7 +58,8 @@ void trimWizardFrame(QWizard &wizard)
 {
     if (const QWidget *side = wizard.sideWidget()) {
         removeMargins(side->parentWidget());
-        side->parentWidget()->updateGeometry(); // it remembers its width with margins
+        side->parentWidget()
+            ->updateGeometry(); // The parent caches a width that includes the margins.
     }
     const QWizardPage *page = wizard.currentPage();
     QWidget *frame = page != nullptr ? page->parentWidget() : nullptr;
@@ -68,9 +70,9 @@ void trimWizardFrame(QWizard &wizard)
     const QWidget *outer = frame->parentWidget();
     if (outer == nullptr || outer->layout() == nullptr)
         return;
-    if (QHBoxLayout *footer = footerOf(*outer->layout())) {
+    if (QHBoxLayout *footer = findButtonLayout(*outer->layout())) {
         const Grid grid(&wizard);
-        // The sentence at the left is a flat button, whose icon stands a little inside.
+        // The left margin is smaller because the flat reason button has its own padding.
         footer->setContentsMargins(grid.lines(1.5) - grid.lines(1.0 / 6), grid.lines(1.0 / 2),
                                    grid.lines(1.5), grid.lines(2.0 / 3));
         footer->setSpacing(grid.lines(1.0 / 2));
@@ -81,23 +83,25 @@ void trimWizardFrame(QWizard &wizard)
 void placeWizard(QWizard &wizard)
 {
     const Grid grid(&wizard);
-    // In this width the tabs and tools of every page have room, in every language.
+    // The minimum width fits the tabs and toolbars of every page in every language.
     wizard.setMinimumSize(grid.chars(125), grid.lines(28));
     wizard.resize(grid.chars(172), grid.lines(44));
     if (const QScreen *screen = QApplication::primaryScreen()) {
-        const QRect room = screen->availableGeometry();
-        wizard.resize(wizard.size().boundedTo(room.size() * 9 / 10));
-        // A dialog would be put into the middle without its title bar, which is then cut off.
-        const QSize left = room.size() - wizard.size();
-        wizard.move(room.topLeft() + QPoint(left.width() / 2, std::max(0, left.height() / 3)));
+        const QRect availableArea = screen->availableGeometry();
+        wizard.resize(wizard.size().boundedTo(availableArea.size() * 9 / 10));
+        // Qt centres a dialog without allowing for its title bar, which could end up off the
+        // screen.
+        const QSize spareSize = availableArea.size() - wizard.size();
+        wizard.move(availableArea.topLeft() +
+                    QPoint(spareSize.width() / 2, std::max(0, spareSize.height() / 3)));
     }
     wizard.restoreGeometry(QSettings().value(kGeometryKey).toByteArray());
-    // QWizard does this when it is shown: the first page would be laid out for 100 x 30 pixels.
+    // Resize QWizard's inner widget now. Otherwise the first page is laid out for 100 x 30 pixels.
     const QWizardPage *page = wizard.page(wizard.pageIds().first());
     page->parentWidget()->parentWidget()->resize(wizard.size());
 }
 
-void rememberPlace(const QWizard &wizard)
+void saveWizardGeometry(const QWizard &wizard)
 {
     QSettings().setValue(kGeometryKey, wizard.saveGeometry());
 }

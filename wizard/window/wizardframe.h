@@ -4,14 +4,15 @@ class QWizard;
 
 namespace das {
 
-/// Takes away what QWizard's ModernStyle adds around pages, side widget and footer: margins, a
-/// frame filled with Base, and an etched line. To be called when the wizard is shown and after a
-/// change of style or palette. What a later Qt does not have is left alone.
+/// Removes the margins, the filled frame and the etched line that QWizard's ModernStyle adds. Call
+/// this when the wizard is shown and after a change of style or palette. It relies on QWizard's
+/// internal layout, and skips any part that it does not find there.
 void trimWizardFrame(QWizard &wizard);
 
-/// Puts the window where it was when the program last ended, or else high in the middle of the
-/// screen. There has to be a page.
+/// Restores the saved window geometry, or places the window slightly above the centre of the
+/// screen. The wizard must have at least one page.
 void placeWizard(QWizard &wizard);
-void rememberPlace(const QWizard &wizard);
+/// Saves the window geometry in the settings for the next call of placeWizard().
+void saveWizardGeometry(const QWizard &wizard);
 
 } // namespace das

@@ -15,7 +15,7 @@ WizardPages::WizardPages(QWizard &wizard, PlanSession &session, const QList<Page
       m_entries(entries),
       m_pages(entries.size(), nullptr)
 {
-    connect(&m_turn, &QTimer::timeout, this, &WizardPages::makeNext);
+    connect(&m_creationTimer, &QTimer::timeout, this, &WizardPages::createNextPage);
 }
 
 int WizardPages::idOf(const QString &stepId) const
@@ -32,7 +32,7 @@ PlanPage *WizardPages::at(int id)
         page->setObjectName(u"page-"_s + m_entries[id].id);
         m_pages[id] = page;
         m_wizard.setPage(id, page);
-        emit made(page);
+        emit pageCreated(page);
     }
     return m_pages[id];
 }
@@ -70,8 +70,9 @@ QList<Step> WizardPages::steps()
 int WizardPages::idOfField(const QString &where)
 {
     const QList<PlanPage *> pages = all();
-    const auto page = std::ranges::find_if(
-        pages, [&where](const PlanPage *one) { return isUnder(where, one->keyPrefixes()); });
+    const auto page = std::ranges::find_if(pages, [&where](const PlanPage *candidate) {
+        return isUnder(where, candidate->keyPrefixes());
+    });
     return page == pages.end() ? -1 : static_cast<int>(std::distance(pages.begin(), page));
 }
 
@@ -90,7 +91,7 @@ int WizardPages::neighbourOf(int id, bool forward)
     return id < m_pages.size() ? id : -1;
 }
 
-int WizardPages::reviewAfter(int id) const
+int WizardPages::reviewPageAfter(int id) const
 {
     if (id < 0 || m_entries[id].section != StepSection::Plan)
         return -1;
@@ -106,15 +107,15 @@ int WizardPages::reviewAfter(int id) const
     return -1;
 }
 
-void WizardPages::makeNext()
+void WizardPages::createNextPage()
 {
     const auto next = std::ranges::find(m_pages, nullptr);
     if (next != m_pages.end()) {
         at(static_cast<int>(std::distance(m_pages.begin(), next)));
         return;
     }
-    m_turn.stop();
-    emit allMade();
+    m_creationTimer.stop();
+    emit allPagesCreated();
 }
 
 } // namespace das

@@ -12,55 +12,55 @@ class QWizard;
 
 namespace das {
 
-/// The pages of a page table in their wizard. A page is made when something asks for it; the
-/// others follow once the window is on the screen, so that it is there at once.
+/// Creates the wizard's pages lazily, so that the window appears quickly. A page is created on
+/// first use, or from the event loop after the window has appeared.
 class WizardPages : public QObject {
     Q_OBJECT
 
 public:
-    /// An entry's id in the wizard is its place in the table.
+    /// The QWizard page ID of each entry is its index in `entries`.
     WizardPages(QWizard &wizard, PlanSession &session, const QList<PageEntry> &entries);
 
     const QList<PageEntry> &entries() const { return m_entries; }
-    /// -1: there is no such step.
+    /// Returns the page ID of a step, or -1 if there is no such step.
     int idOf(const QString &stepId) const;
-    /// Makes the page if it is not there yet.
+    /// Returns the page with this ID, creating it if necessary.
     PlanPage *at(int id);
-    /// nullptr: it is not there yet.
-    PlanPage *madeAt(int id) const { return m_pages[id]; }
-    /// Makes those that are not there yet.
+    /// Returns the page with this ID, or nullptr if it has not been created yet.
+    PlanPage *existingPage(int id) const { return m_pages[id]; }
+    /// Returns all pages in order, creating those that do not exist yet.
     QList<PlanPage *> all();
 
-    /// Whether the plan has a use for the page.
+    /// Returns whether the page applies to the current plan. Next and Back skip other pages.
     bool isNeeded(int id) { return at(id)->status().state != StepState::NotNeeded; }
-    /// All of them, as the side list shows them.
+    /// Returns the title and status of every step, for the step list in the side panel.
     QList<Step> steps();
-    /// The page that shows that key of the plan file; -1: there is none.
+    /// Returns the ID of the page that edits the plan key `where`, or -1 if there is none.
     int idOfField(const QString &where);
-    /// Whether it is the page that is shown, or that one can be left.
+    /// Returns false if `id` is another page and the current page blocks navigation.
     bool isReachable(int id) const;
-    /// The next page that is needed, after or before that one; -1: there is none.
+    /// Returns the ID of the nearest needed page after or before page `id`, or -1 if there is none.
     int neighbourOf(int id, bool forward);
-    /// The first page of the review, if the pages between that one and it have nothing to ask; else
-    /// -1.
-    int reviewAfter(int id) const;
+    /// Returns the ID of the first review page if Next can skip there from the plan page `id`.
+    /// Returns -1 if a page in between has errors or warnings, or may need a missing password.
+    int reviewPageAfter(int id) const;
 
-    /// From now on makes a page with each turn of the event loop, until all are there.
-    void makeRest() { m_turn.start(); }
+    /// Starts creating the remaining pages, one for each iteration of the event loop.
+    void createRemainingPages() { m_creationTimer.start(); }
 
 signals:
-    void made(das::PlanPage *page);
-    /// makeRest() has nothing left to do. Comes once.
-    void allMade();
+    void pageCreated(das::PlanPage *page);
+    /// Emitted once, when createRemainingPages() has finished.
+    void allPagesCreated();
 
 private:
-    void makeNext();
+    void createNextPage();
 
     QWizard &m_wizard;
     PlanSession &m_session;
     QList<PageEntry> m_entries;
-    QList<PlanPage *> m_pages; ///< of the entries; nullptr: not made yet
-    QTimer m_turn;
+    QList<PlanPage *> m_pages; ///< The page of each entry, or nullptr if it is not created yet.
+    QTimer m_creationTimer;
 };
 
 } // namespace das

@@ -24,7 +24,7 @@ QString chosenLanguage()
 void useChosenLanguage()
 {
     const QString chosen = chosenLanguage();
-    // A choice of a later version may be unknown here.
+    // A newer version may have saved a language that this version lacks; languageFor() falls back.
     useLanguage(
         languageFor(chosen.isEmpty() ? QLocale::system().uiLanguages() : QStringList(chosen)),
         Values::Isolated);
@@ -38,7 +38,7 @@ WizardWindow::~WizardWindow() = default;
 std::unique_ptr<SetupWizard> WizardWindow::makeWizard()
 {
     auto wizard = std::make_unique<SetupWizard>(m_session);
-    // Queued: the menu that asks goes away with its window.
+    // The connection is queued because setLanguage() destroys the menu that emits the signal.
     connect(wizard.get(), &SetupWizard::languageChosen, this, &WizardWindow::setLanguage,
             Qt::QueuedConnection);
     return wizard;
@@ -46,18 +46,18 @@ std::unique_ptr<SetupWizard> WizardWindow::makeWizard()
 
 void WizardWindow::setLanguage(const QString &code)
 {
-    if (m_wizard->isHeld())
+    if (m_wizard->isNavigationBlocked())
         return;
     QSettings().setValue(kLanguageKey, code);
     useChosenLanguage();
     m_session.translateIssues();
     const QString step = m_wizard->currentStepId();
     const QByteArray geometry = m_wizard->saveGeometry();
-    std::unique_ptr<SetupWizard> earlier = std::exchange(m_wizard, makeWizard());
+    std::unique_ptr<SetupWizard> oldWizard = std::exchange(m_wizard, makeWizard());
     m_wizard->restoreGeometry(geometry);
     m_wizard->goToStep(step);
-    // Before the other one goes: the program ends with its last window.
-    m_wizard->setVisible(earlier->isVisible());
+    // Show the new window before the old one is destroyed, because Qt quits with its last window.
+    m_wizard->setVisible(oldWizard->isVisible());
 }
 
 } // namespace das

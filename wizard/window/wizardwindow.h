@@ -10,13 +10,14 @@ namespace das {
 class PlanSession;
 class SetupWizard;
 
-/// The language that the user chose in the window, by its code; empty: that of the desktop.
+/// Returns the code of the language that the user chose, or an empty string for the system
+/// language.
 QString chosenLanguage();
-/// From now on the application speaks it.
+/// Applies chosenLanguage() to the application's translations and layout direction.
 void useChosenLanguage();
 
-/// The wizard over a session. It is made anew when the user chooses another language; the session
-/// keeps everything, and the new window shows the same step in the same place.
+/// Owns the SetupWizard of a session, and recreates it when the user chooses another language. The
+/// new window shows the same step and has the same geometry.
 class WizardWindow : public QObject {
     Q_OBJECT
 
@@ -25,7 +26,7 @@ public:
     ~WizardWindow() override;
 
     SetupWizard &wizard() const { return *m_wizard; }
-    /// Remembers the choice.
+    /// Saves the language and recreates the window. Does nothing while navigation is blocked.
     void setLanguage(const QString &code);
 
 private:
