@@ -143,7 +143,7 @@ int main(int argc, char *argv[])
         session.start(das::newPlan());
     else if (const das::Result<> opened = session.open(plan); !opened)
         return printError(opened.error().text(), ExitUsage);
-    session.checkLater(); // Show the window first, and validate the plan afterwards.
+    session.deferValidation(); // Show the window first, and validate the plan afterwards.
     const das::WizardWindow window(session);
     das::SetupWizard &wizard = window.wizard();
     if (parser.isSet(screenshots))
@@ -153,7 +153,7 @@ int main(int argc, char *argv[])
     QObject::connect(&wizard, &das::SetupWizard::opened, &wizard, [&] {
         // Rendering the icon and loading the keyring library are slow, so they wait for the window.
         QApplication::setWindowIcon(QIcon(u":/das/appicon/das-setup-wizard.svg"_s));
-        das::RememberedPasswords::of(session).setRing(keyring);
+        das::RememberedPasswords::of(session).setKeyring(keyring);
         if (!parser.isSet(page))
             wizard.showOpenedPlan();
         wizard.offerRecovery();

@@ -187,7 +187,7 @@ private slots:
         SampleWizard sample;
         const QString out = sample.path(u"out"_s);
         ClusterPlan plan = sample.driver.session().plan();
-        plan.source = sample.driver.session().resolved(plan.source);
+        plan.source = sample.driver.session().resolvePath(plan.source);
         if (isAnsible)
             sample.driver.click(u"ansibleTargetCheck"_s);
         sample.driver.fill(isAnsible ? u"ansibleFolderEdit"_s : u"writeFolderEdit"_s, out);

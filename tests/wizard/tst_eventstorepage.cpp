@@ -148,7 +148,7 @@ void TestEventStorePage::missing_host_name_or_address_is_reported()
     screen.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.hosts = {{u"master1"_s, QString()}, HostEntry()};
     });
-    screen.session.showMissing();
+    screen.session.revealMissingValues();
     QStringList messages;
     for (const Issue &issue : screen.session.issuesUnder({u"hosts"_s}))
         messages.append(issue.message);

@@ -47,12 +47,12 @@ private slots:
         }
         PlanSession session;
         const PlanRecovery recovery(session, folder.path());
-        const std::optional<RecoveredPlan> found = recovery.leftBehind();
+        const std::optional<RecoveredPlan> found = recovery.findAbandonedPlan();
         QVERIFY(found.has_value());
         QCOMPARE(found->plan.cluster.domain, u"a"_s);
         QCOMPARE(found->filePath, u"/plans/orders.dasplan"_s);
         PlanRecovery::discard(*found);
-        QVERIFY(!recovery.leftBehind().has_value());
+        QVERIFY(!recovery.findAbandonedPlan().has_value());
     }
 
     void safe_answer_recovers_the_plan()
@@ -92,7 +92,7 @@ private slots:
         QVERIFY(writeFile(folder.filePath(u"recovery-1.json"_s), "{\"plan\":", kPrivateFile)
                     .has_value());
         PlanSession session;
-        QVERIFY(!PlanRecovery(session, folder.path()).leftBehind().has_value());
+        QVERIFY(!PlanRecovery(session, folder.path()).findAbandonedPlan().has_value());
     }
 
 private:

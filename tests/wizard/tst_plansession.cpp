@@ -112,14 +112,14 @@ private slots:
     void deferred_check_reports_no_issues_until_it_runs()
     {
         PlanSession session;
-        session.checkLater();
+        session.deferValidation();
         session.start({});
         QSignalSpy changed(&session, &PlanSession::issuesChanged);
         QCOMPARE(session.issues().size(), 0);
-        session.check();
+        session.resumeValidation();
         QCOMPARE(changed.count(), 1);
         QVERIFY(!session.issues().isEmpty());
-        session.check(); // is done
+        session.resumeValidation(); // is done
         QCOMPARE(changed.count(), 1);
     }
 
@@ -129,8 +129,9 @@ private slots:
         session.start(startPlan(Pattern::FullyDistributed, false, defaultProductId()));
         QCOMPARE(countIssues(session.issues()).errors, 0);
         const auto isMissing = [&session](const QString &where) {
-            return std::ranges::any_of(
-                session.missing(), [&where](const Issue &issue) { return issue.where == where; });
+            return std::ranges::any_of(session.missingValueIssues(), [&where](const Issue &issue) {
+                return issue.where == where;
+            });
         };
         QVERIFY(isMissing(u"connections/main/host"_s));
         QVERIFY(isMissing(u"nodes/0/ip"_s));
@@ -144,8 +145,8 @@ private slots:
         QVERIFY(!isMissing(u"connections/main/host"_s));
         QCOMPARE(session.issuesUnder({u"connections/main/host"_s}).size(), 1);
 
-        session.showMissing();
-        QVERIFY(session.missing().isEmpty());
+        session.revealMissingValues();
+        QVERIFY(session.missingValueIssues().isEmpty());
         QCOMPARE(session.issuesUnder({u"nodes/0/ip"_s}).size(), 1);
     }
 
@@ -202,12 +203,12 @@ private slots:
         other.nodes.removeLast();
         QVERIFY_OK(writeFile(path, planToJson(other), kPublicFile)); // as das-setup import does
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.follows());
+        QVERIFY(!session.updatesDerivedValues());
 
         begun.start(session.plan(), true); // as it was read from homes
         QVERIFY_OK(begun.save(path));
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.follows());
+        QVERIFY(!session.updatesDerivedValues());
     }
 
     void values_are_not_derived_in_a_plan_from_a_file()
@@ -228,7 +229,7 @@ private slots:
                                .kind = JarKind::ConnectorJ,
                                .version = QVersionNumber(5, 1, 49),
                                .wasRead = true};
-        session.setSurveysAround({}, {.named = {{driver.path, driver}}, .around = {driver}});
+        session.setHomeAndJarSurveys({}, {.named = {{driver.path, driver}}, .around = {driver}});
         QCOMPARE(session.plan().connection().driverJar, driver.path);
         QVERIFY(!session.isModified());
         QVERIFY(isStartPlan(session.plan()));
@@ -253,7 +254,7 @@ private slots:
         PlanSession session;
         session.start(startPlan(Pattern::FullyDistributed, false, defaultProductId()), false,
                       u"/srv/orders.dasplan"_s);
-        QVERIFY(session.missing().isEmpty());
+        QVERIFY(session.missingValueIssues().isEmpty());
         QVERIFY(countIssues(session.issues()).errors > 0);
     }
 
@@ -362,10 +363,10 @@ private slots:
     void relative_path_is_resolved_against_the_plan_file()
     {
         PlanSession session;
-        QCOMPARE(session.resolved(u"a.zip"_s), u"a.zip"_s);
+        QCOMPARE(session.resolvePath(u"a.zip"_s), u"a.zip"_s);
         session.start({}, false, u"/plans/x.dasplan"_s);
-        QCOMPARE(session.resolved(u"packs/a.zip"_s), u"/plans/packs/a.zip"_s);
-        QCOMPARE(session.resolved(u"/a.zip"_s), u"/a.zip"_s);
+        QCOMPARE(session.resolvePath(u"packs/a.zip"_s), u"/plans/packs/a.zip"_s);
+        QCOMPARE(session.resolvePath(u"/a.zip"_s), u"/a.zip"_s);
     }
 };
 

@@ -24,7 +24,7 @@ struct PageWithKeyring {
     {
         ring.entries = entries;
         ring.refusal = refusal;
-        RememberedPasswords::of(screen.session).setRing(ring);
+        RememberedPasswords::of(screen.session).setKeyring(ring);
         settle();
     }
 
@@ -93,7 +93,7 @@ void TestRememberedPasswords::typed_password_takes_precedence_over_the_keyring()
     FakeKeyring ring;
     ring.entries = {{kMysqlKey, u"s3cret"_s}};
     PageOnScreen<DatabasesPage> screen;
-    RememberedPasswords::of(screen.session).setRing(ring);
+    RememberedPasswords::of(screen.session).setKeyring(ring);
     QTest::keyClicks(screen.find<QLineEdit>("mysqlPasswordEdit"), u"typed"_s);
     DatabasesScene::settle();
     QCOMPARE(screen.find<QLineEdit>("mysqlPasswordEdit")->text(), u"typed"_s);
@@ -178,7 +178,7 @@ void TestRememberedPasswords::reply_for_a_destroyed_session_is_ignored()
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        RememberedPasswords::of(session).setRing(ring);
+        RememberedPasswords::of(session).setKeyring(ring);
         QTRY_COMPARE(ring.reads, 2);
     }
     QTest::qWait(50);

@@ -526,7 +526,7 @@ private slots:
         ClusterPlan plan = validPlan();
         plan.nodes.first().ip.clear(); // strips of issues have something to show
         session.start(plan);
-        RememberedPasswords::of(session).setRing(ring);
+        RememberedPasswords::of(session).setKeyring(ring);
         const NewWindows windows;
         for (const PageEntry &entry : pageTable()) {
             const std::unique_ptr<PlanPage> page(entry.create(session));
@@ -557,7 +557,7 @@ private slots:
         ClusterPlan plan = validPlan();
         plan.cluster.domain = u" blanks "_s;
         session.start(plan);
-        session.checkLater();
+        session.deferValidation();
         SetupWizard wizard(session, fivePages());
         QSignalSpy checked(&session, &PlanSession::issuesChanged);
         wizard.show();

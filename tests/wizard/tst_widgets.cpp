@@ -41,7 +41,7 @@ struct StripWindow {
         for (int i = 0; i < brokenNodes; ++i)
             plan.nodes[i].ip.clear();
         session.start(plan);
-        session.showMissing();
+        session.revealMissingValues();
         auto *layout = new QVBoxLayout(&window);
         layout->addWidget(new QTreeView, 1);
         strip = new IssueStrip(session, {u"nodes"_s}, &window);

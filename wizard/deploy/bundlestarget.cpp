@@ -32,7 +32,7 @@ void BundlesTarget::refresh()
 {
     FolderTarget::refresh();
     // A pack that is a folder has no bytes that could be taken over as they are.
-    const QFileInfo source(session().resolved(plan().source));
+    const QFileInfo source(session().resolvePath(plan().source));
     const bool isZip = !plan().source.isEmpty() && source.isFile();
     m_whole->setEnabled(isZip);
     m_whole->setText(

@@ -150,7 +150,7 @@ QString FolderTarget::showProgress(int done)
 QString FolderTarget::folder() const
 {
     const QString path = m_folder->text().trimmed();
-    return path.isEmpty() ? path : QDir::cleanPath(session().resolved(path));
+    return path.isEmpty() ? path : QDir::cleanPath(session().resolvePath(path));
 }
 
 QStringList FolderTarget::paths() const

@@ -264,7 +264,7 @@ void RolloutTarget::finish()
 {
     m_fields->setEnabled(true);
     m_underWay.end();
-    DeploymentState::of(session()).read();
+    DeploymentState::of(session()).reload();
     const Result<RolloutEnd> end = m_watcher.resultAt(m_watcher.future().resultCount() - 1);
     const RolloutKind kind = std::exchange(m_kind, RolloutKind::Rollout);
     m_goesOnFrom.clear();

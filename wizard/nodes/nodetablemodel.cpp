@@ -311,13 +311,14 @@ QVariant NodeTableModel::textOf(const QModelIndex &index) const
 bool NodeTableModel::isDerived(const QModelIndex &index) const
 {
     const NodeColumn column = columnAt(index.column());
-    const bool follows = column == NodeColumn::Home ? m_session.isNew() : m_session.follows();
+    const bool follows =
+        column == NodeColumn::Home ? m_session.isNew() : m_session.updatesDerivedValues();
     if (!follows || !isNameColumn(column) || column == NodeColumn::Id)
         return false;
     NodePlan scratchNode = m_nodes[index.row()];
     const QString text = cellText(scratchNode, column);
     setCellText(scratchNode, column, {});
-    deriveEmpty(m_session.plan(), scratchNode);
+    fillDerivedValues(m_session.plan(), scratchNode);
     return !text.isEmpty() && cellText(scratchNode, column) == text;
 }
 

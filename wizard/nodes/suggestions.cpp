@@ -179,7 +179,7 @@ void deriveNames(const ClusterPlan &plan, const NodePlan &templateNode, NodePlan
     node.templateNodeId =
         templateNode.snapshot.isEmpty() ? templateNode.templateNodeId : templateNode.id;
     // Host names are never simply incremented, because the result could name an unrelated host.
-    deriveEmpty(plan, node);
+    fillDerivedValues(plan, node);
 }
 
 } // namespace das

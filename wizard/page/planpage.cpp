@@ -56,7 +56,7 @@ QList<Issue> PlanPage::pageIssues() const
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
-    QList<Issue> missing = m_session.missing();
+    QList<Issue> missing = m_session.missingValueIssues();
     missing.removeIf([this](const Issue &issue) { return !isUnder(issue.where, m_keyPrefixes); });
     return missing;
 }

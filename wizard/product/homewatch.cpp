@@ -17,7 +17,7 @@ HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m
     connect(&m_scanDelay, &QTimer::timeout, this, &HomeWatch::startScan);
     connect(&m_watcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_watcher.isCanceled())
-            m_session.setSurveysAround(m_watcher.result().homes, m_watcher.result().jars);
+            m_session.setHomeAndJarSurveys(m_watcher.result().homes, m_watcher.result().jars);
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_scannedPlaces.reset(); });
     connect(&session, &PlanSession::planChanged, this, &HomeWatch::scheduleScanIfChanged);
@@ -27,9 +27,9 @@ HomeWatch::HomeWatch(PlanSession &session, QObject *parent) : QObject(parent), m
 JarPlaces HomeWatch::places() const
 {
     const ClusterPlan &plan = m_session.plan();
-    JarPlaces places{{}, m_session.resolved(plan.source), {}};
+    JarPlaces places{{}, m_session.resolvePath(plan.source), {}};
     for (const QString &jar : jarsOf(plan))
-        places.named.insert(jar, m_session.resolved(jar));
+        places.named.insert(jar, m_session.resolvePath(jar));
     for (const NodePlan &node : plan.nodes) {
         if (!node.filesPath().isEmpty())
             places.homes.append(node.filesPath());

@@ -115,7 +115,7 @@ QLayout *PackChoice::newPathRow()
             inspectIfPathChanged();
         // Expand "~", because another user may open the plan.
         if (plan().source.startsWith(u'~'))
-            setSource(m_session.resolved(plan().source));
+            setSource(m_session.resolvePath(plan().source));
     });
     auto *label = new QLabel(tr("Product &pack"));
     label->setBuddy(m_pathEdit);
@@ -190,7 +190,7 @@ void PackChoice::setSource(const QString &path)
 void PackChoice::inspectIfPathChanged()
 {
     m_typingDelay.stop();
-    const QString path = m_session.resolved(plan().source);
+    const QString path = m_session.resolvePath(plan().source);
     if (path == m_inspectedPath)
         return;
     m_inspectedPath = path;

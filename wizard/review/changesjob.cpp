@@ -77,13 +77,13 @@ Result<ClusterPreview> previewOf(const ClusterWork &work, const Progress &begin)
 
 ClusterWork workOf(const PlanSession &session)
 {
-    ClusterWork work{session.plan(), session.secrets(), session.resolved(session.plan().source),
+    ClusterWork work{session.plan(), session.secrets(), session.resolvePath(session.plan().source),
                      session.profile(), session.filePath()};
     work.draftId = session.draftId();
     for (DatabaseConnection &connection : work.plan.connections)
-        connection.driverJar = session.resolved(connection.driverJar);
+        connection.driverJar = session.resolvePath(connection.driverJar);
     for (QString &jar : work.plan.deploymentSync.clientJars)
-        jar = session.resolved(jar);
+        jar = session.resolvePath(jar);
     return work;
 }
 

@@ -11,7 +11,7 @@ namespace {
 const QString kUserKey = u"rollout/user"_s;
 const QString kOwnerKey = u"rollout/owner"_s;
 
-QStringList homesOf(const ClusterPlan &plan)
+QStringList sortedHomeLocations(const ClusterPlan &plan)
 {
     QStringList homes;
     for (const NodePlan &node : plan.nodes)
@@ -30,13 +30,13 @@ DeploymentState &DeploymentState::of(PlanSession &session)
 
 DeploymentState::DeploymentState(PlanSession &session) : QObject(&session), m_session(session)
 {
-    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::read);
-    read();
+    connect(&session, &PlanSession::fileStateChanged, this, &DeploymentState::reload);
+    reload();
 }
 
 bool DeploymentState::isRunning() const
 {
-    return !m_homes.isEmpty() && m_homes == homesOf(m_session.plan());
+    return !m_runningHomes.isEmpty() && m_runningHomes == sortedHomeLocations(m_session.plan());
 }
 
 RolloutAccess DeploymentState::access() const
@@ -55,11 +55,11 @@ void DeploymentState::remember(const RolloutAccess &access)
     m_sudoPassword = access.sudoPassword;
 }
 
-void DeploymentState::read()
+void DeploymentState::reload()
 {
     const QList<RolloutRecord> records = rolloutRecords(m_session.plan());
     const bool isRunning = !records.isEmpty() && records.first().isRunning;
-    m_homes = isRunning ? homesOf(records.first().plan) : QStringList();
+    m_runningHomes = isRunning ? sortedHomeLocations(records.first().plan) : QStringList();
     emit changed();
 }
 

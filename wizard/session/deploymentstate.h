@@ -7,22 +7,24 @@
 
 namespace das {
 
-/// Whether the cluster of the session was deployed from this computer, and runs since: then
-/// nothing is left to be done by hand.
+/// Tracks whether the session's cluster was deployed and started from this computer. If so, the
+/// user has no runbook commands left to run by hand.
 class DeploymentState : public QObject {
     Q_OBJECT
 
 public:
-    /// The one of this session, which owns it.
+    /// Returns the instance for `session`, creating it on first use. The session owns it.
     static DeploymentState &of(PlanSession &session);
 
-    /// The nodes may have other names and values by now, but are the same homes.
+    /// Returns whether the last recorded deployment left the cluster running, and the plan still
+    /// has the same node addresses and installation folders. The nodes are not contacted.
     bool isRunning() const;
-    /// How this computer signs in to the nodes: as it did last. The password is only in memory.
+    /// Returns the SSH user, file owner and sudo password that were last passed to remember().
     RolloutAccess access() const;
+    /// Saves the SSH user and file owner in the settings. The sudo password stays in memory only.
     void remember(const RolloutAccess &access);
-    /// Looks again at what was deployed.
-    void read();
+    /// Reloads the deployment records of the plan and emits changed().
+    void reload();
 
 signals:
     void changed();
@@ -31,7 +33,8 @@ private:
     explicit DeploymentState(PlanSession &session);
 
     PlanSession &m_session;
-    QStringList m_homes; ///< that run
+    /// The sorted "address:installation folder" of each running node. Empty if none is running.
+    QStringList m_runningHomes;
     QString m_sudoPassword;
 };
 

@@ -10,8 +10,8 @@ namespace das {
 
 namespace {
 
-/// The first name of each address.
-QStringList quorumOf(const ClusterPlan &plan)
+/// Returns the ZooKeeper quorum: the first host name of each address in the hosts table.
+QStringList deriveQuorum(const ClusterPlan &plan)
 {
     QStringList addresses;
     QStringList quorum;
@@ -25,14 +25,15 @@ QStringList quorumOf(const ClusterPlan &plan)
     return quorum;
 }
 
-QString hbaseMasterOf(const ClusterPlan &plan)
+QString deriveHbaseMaster(const ClusterPlan &plan)
 {
     const QString host = plan.eventStore.zookeeperQuorum.value(0);
     return host.isEmpty() ? QString() : host + u":60000"_s;
 }
 
-/// Only DAS 3.0.0 keeps its index there (facts: event store, hdfs).
-QString hdfsOf(const ClusterPlan &plan)
+/// Returns the HDFS URL on the HBase master's host, or an empty string if none is needed. Only
+/// DAS 3.0.0 keeps its index in HDFS (facts: event store, hdfs).
+QString deriveHdfsUrl(const ClusterPlan &plan)
 {
     const QString host = hostOf(plan.eventStore.hbaseMaster);
     const ProductProfile *profile = host.isEmpty() ? nullptr : profileById(plan.product);
@@ -40,7 +41,7 @@ QString hdfsOf(const ClusterPlan &plan)
                                                                      : QString();
 }
 
-QString committerOf(const ClusterPlan &plan)
+QString deriveCommitNode(const ClusterPlan &plan)
 {
     if (plan.deploymentSync.kind != SyncKind::Svn)
         return {};
@@ -49,7 +50,7 @@ QString committerOf(const ClusterPlan &plan)
     return receiver == plan.nodes.end() ? QString() : receiver->id;
 }
 
-int mastersOf(const ClusterPlan &plan)
+int deriveSparkMasterCount(const ClusterPlan &plan)
 {
     const auto isAnalyzer = [](const NodePlan &node) {
         return node.roles.testFlag(Role::Analyzer);
@@ -57,58 +58,59 @@ int mastersOf(const ClusterPlan &plan)
     return std::clamp(static_cast<int>(std::ranges::count_if(plan.nodes, isAnalyzer)), 1, 2);
 }
 
+/// Returns the default symbolic link if the analyzers have different installation folders, because
 /// Spark needs one path for all analyzers (facts: spark, symbolic link).
-QString linkOf(const ClusterPlan &plan)
+QString deriveSparkLink(const ClusterPlan &plan)
 {
     return haveDifferentHomes(plan.nodesWith(Role::Analyzer)) ? QString(kDefaultSparkLink)
                                                               : QString();
 }
 
-/// Calls `use` with where each value of the cluster stands and what it is derived by; each may be
-/// derived from those before it.
-void visitClusterValues(const auto &use)
+/// Calls `visit` for each derivable cluster value, with an accessor for the value and the function
+/// that derives it. The order matters, because a value may depend on earlier ones.
+void visitClusterValues(const auto &visit)
 {
-    use(
-        [](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; }, quorumOf);
-    use(
-        [](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, hbaseMasterOf);
-    use(
-        [](auto &plan) -> auto & { return plan.eventStore.hdfs; }, hdfsOf);
-    use(
-        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNode; }, committerOf);
-    use(
-        [](auto &plan) -> auto & { return plan.spark.masterCount; }, mastersOf);
-    use(
-        [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, linkOf);
+    visit(
+        [](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; }, deriveQuorum);
+    visit(
+        [](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, deriveHbaseMaster);
+    visit(
+        [](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
+    visit(
+        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNode; }, deriveCommitNode);
+    visit(
+        [](auto &plan) -> auto & { return plan.spark.masterCount; }, deriveSparkMasterCount);
+    visit(
+        [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkLink);
 }
 
-/// The same for the values of a node.
-void visitNodeValues(const auto &use)
+/// Calls `visit` for each derivable node value, with its member pointer and its derive function.
+void visitNodeValues(const auto &visit)
 {
-    use(&NodePlan::hostName, [](const ClusterPlan & /*plan*/, const NodePlan &node) {
+    visit(&NodePlan::hostName, [](const ClusterPlan & /*plan*/, const NodePlan &node) {
         const bool isName = isHostName(node.ip) && !isIpv4(node.ip);
         return isName ? node.ip : QString(node.id).replace(u'_', u'-');
     });
-    use(&NodePlan::managementHostName,
-        [](const ClusterPlan & /*plan*/, const NodePlan &node) { return node.hostName; });
-    use(&NodePlan::home, [](const ClusterPlan &plan, const NodePlan & /*node*/) {
+    visit(&NodePlan::managementHostName,
+          [](const ClusterPlan & /*plan*/, const NodePlan &node) { return node.hostName; });
+    visit(&NodePlan::home, [](const ClusterPlan &plan, const NodePlan & /*node*/) {
         return u"/opt/"_s + plan.product;
     });
 }
 
 } // namespace
 
-void deriveEmpty(ClusterPlan &plan)
+void fillDerivedValues(ClusterPlan &plan)
 {
     for (NodePlan &node : plan.nodes)
-        deriveEmpty(plan, node);
-    visitClusterValues([&plan](auto at, auto derive) {
-        if (at(plan) == std::remove_cvref_t<decltype(at(plan))>())
-            at(plan) = derive(plan);
+        fillDerivedValues(plan, node);
+    visitClusterValues([&plan](auto valueIn, auto derive) {
+        if (valueIn(plan) == std::remove_cvref_t<decltype(valueIn(plan))>())
+            valueIn(plan) = derive(plan);
     });
 }
 
-void deriveEmpty(const ClusterPlan &plan, NodePlan &node)
+void fillDerivedValues(const ClusterPlan &plan, NodePlan &node)
 {
     visitNodeValues([&](auto member, auto derive) {
         if ((node.*member).isEmpty())
@@ -116,28 +118,30 @@ void deriveEmpty(const ClusterPlan &plan, NodePlan &node)
     });
 }
 
-void followChange(const ClusterPlan &before, ClusterPlan &after, bool movesHomes)
+void updateDerivedValues(const ClusterPlan &before, ClusterPlan &after, bool movesHomes)
 {
-    const bool outgrowsPair = before.pattern == Pattern::MinimumHa &&
-                              after.pattern == before.pattern && before.nodes.size() <= 2 &&
-                              after.nodes.size() > 2;
-    if (const ProductProfile *profile = outgrowsPair ? profileById(after.product) : nullptr;
+    const bool outgrowsMinimumHa = before.pattern == Pattern::MinimumHa &&
+                                   after.pattern == before.pattern && before.nodes.size() <= 2 &&
+                                   after.nodes.size() > 2;
+    if (const ProductProfile *profile = outgrowsMinimumHa ? profileById(after.product) : nullptr;
         profile != nullptr && profile->patterns.contains(Pattern::Custom))
         after.pattern = Pattern::Custom;
-    visitClusterValues([&](auto at, auto derive) {
-        const auto &was = at(before);
-        if (at(std::as_const(after)) == was && derive(before) == was && derive(after) != was)
-            at(after) = derive(after);
+    visitClusterValues([&](auto valueIn, auto derive) {
+        const auto &oldValue = valueIn(before);
+        if (valueIn(std::as_const(after)) == oldValue && derive(before) == oldValue &&
+            derive(after) != oldValue)
+            valueIn(after) = derive(after);
     });
-    const bool isRenamed = before.nodes.size() == after.nodes.size();
+    const bool hasSameNodeCount = before.nodes.size() == after.nodes.size();
     for (qsizetype i = 0; i < std::min(before.nodes.size(), after.nodes.size()); ++i) {
-        const NodePlan &old = before.nodes[i];
+        const NodePlan &oldNode = before.nodes[i];
         NodePlan node = std::as_const(after).nodes[i];
-        if (node.id != old.id && !isRenamed)
-            continue; // another node, which came with its values
+        if (node.id != oldNode.id && !hasSameNodeCount)
+            continue; // A different node moved to this index and keeps its own values.
         visitNodeValues([&](auto member, auto derive) {
-            const bool isFree = movesHomes || member != &NodePlan::home;
-            if (isFree && node.*member == old.*member && old.*member == derive(before, old))
+            const bool mayChange = movesHomes || member != &NodePlan::home;
+            if (mayChange && node.*member == oldNode.*member &&
+                oldNode.*member == derive(before, oldNode))
                 node.*member = derive(after, node);
         });
         if (node != std::as_const(after).nodes[i])
@@ -145,7 +149,7 @@ void followChange(const ClusterPlan &before, ClusterPlan &after, bool movesHomes
     }
 }
 
-QStringList unnamedJars(const ClusterPlan &plan)
+QStringList emptyJarKeys(const ClusterPlan &plan)
 {
     QStringList keys;
     for (const DatabaseConnection &connection : plan.connections) {

@@ -28,8 +28,8 @@ std::optional<RecoveredPlan> readRecovery(const QString &path)
         return std::nullopt;
     return RecoveredPlan{.plan = *plan,
                          .filePath = object[u"file"_s].toString(),
-                         .savedIn = path,
-                         .follows = object[u"follows"_s].toBool()};
+                         .recoveryFilePath = path,
+                         .updatesDerivedValues = object[u"follows"_s].toBool()};
 }
 
 } // namespace
@@ -39,33 +39,33 @@ PlanRecovery::PlanRecovery(PlanSession &session, const QString &folder, QObject 
       m_session(session),
       m_folder(folder.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::AppDataLocation)
                                 : folder),
-      m_lock(ownFile() + u".lock"_s)
+      m_lock(recoveryFilePath() + u".lock"_s)
 {
     m_lock.setStaleLockTime(0);
-    m_delay.setSingleShot(true);
-    m_delay.setInterval(1s);
-    connect(&m_delay, &QTimer::timeout, this, &PlanRecovery::flush);
-    connect(&session, &PlanSession::planChanged, this, &PlanRecovery::follow);
-    connect(&session, &PlanSession::fileStateChanged, this, &PlanRecovery::follow);
+    m_autosaveTimer.setSingleShot(true);
+    m_autosaveTimer.setInterval(1s);
+    connect(&m_autosaveTimer, &QTimer::timeout, this, &PlanRecovery::flush);
+    connect(&session, &PlanSession::planChanged, this, &PlanRecovery::scheduleAutosave);
+    connect(&session, &PlanSession::fileStateChanged, this, &PlanRecovery::scheduleAutosave);
 }
 
 PlanRecovery::~PlanRecovery()
 {
-    QFile::remove(ownFile());
+    QFile::remove(recoveryFilePath());
 }
 
-std::optional<RecoveredPlan> PlanRecovery::leftBehind() const
+std::optional<RecoveredPlan> PlanRecovery::findAbandonedPlan() const
 {
     const QDir folder(m_folder);
     const QStringList names = folder.entryList({u"recovery-*.json"_s}, QDir::Files, QDir::Time);
     for (const QString &name : names) {
         const QString path = folder.filePath(name);
-        if (path == ownFile())
+        if (path == recoveryFilePath())
             continue;
         QLockFile lock(path + u".lock"_s);
         lock.setStaleLockTime(0);
         if (!lock.tryLock(0))
-            continue; // that program still runs
+            continue; // The program that owns this recovery file is still running.
         if (std::optional<RecoveredPlan> recovered = readRecovery(path))
             return recovered;
     }
@@ -74,41 +74,41 @@ std::optional<RecoveredPlan> PlanRecovery::leftBehind() const
 
 void PlanRecovery::discard(const RecoveredPlan &recovered)
 {
-    QFile::remove(recovered.savedIn);
+    QFile::remove(recovered.recoveryFilePath);
 }
 
 void PlanRecovery::flush()
 {
-    m_delay.stop();
+    m_autosaveTimer.stop();
     if (!m_session.isModified()) {
-        QFile::remove(ownFile());
+        QFile::remove(recoveryFilePath());
         return;
     }
     const QJsonObject object{
         {u"file"_s, m_session.filePath()},
         {u"plan"_s, QString::fromUtf8(planToJson(m_session.plan()))},
-        {u"follows"_s, m_session.follows()},
+        {u"follows"_s, m_session.updatesDerivedValues()},
     };
     if (!m_lock.isLocked()) {
         QDir().mkpath(m_folder);
         m_lock.tryLock(0);
     }
-    // A recovery file that cannot be written must not get in the way of the work itself.
-    const Result<> written =
-        writeFile(ownFile(), QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFile);
+    // A failed autosave is only logged, so that it does not interrupt the user.
+    const Result<> written = writeFile(
+        recoveryFilePath(), QJsonDocument(object).toJson(QJsonDocument::Compact), kPrivateFile);
     if (!written)
         qWarning("%s", qUtf8Printable(written.error().text()));
 }
 
-void PlanRecovery::follow()
+void PlanRecovery::scheduleAutosave()
 {
     if (!m_session.isModified())
         flush();
-    else if (!m_delay.isActive())
-        m_delay.start();
+    else if (!m_autosaveTimer.isActive())
+        m_autosaveTimer.start();
 }
 
-QString PlanRecovery::ownFile() const
+QString PlanRecovery::recoveryFilePath() const
 {
     return m_folder + u"/recovery-%1.json"_s.arg(QCoreApplication::applicationPid());
 }

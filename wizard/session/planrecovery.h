@@ -13,40 +13,43 @@ namespace das {
 
 class PlanSession;
 
-/// A plan that was left behind, and the file that it belongs to.
+/// An unsaved plan that was read from the recovery file of a program that is no longer running.
 struct RecoveredPlan {
     ClusterPlan plan;
-    QString filePath;     ///< empty if it had none
-    QString savedIn;      ///< the recovery file
-    bool follows = false; ///< PlanSession::follows()
+    QString filePath;         ///< The path of the plan file. Empty if the plan was never saved.
+    QString recoveryFilePath; ///< The path of the recovery file.
+    bool updatesDerivedValues = false; ///< The value of PlanSession::updatesDerivedValues().
 };
 
-/// Writes the plan aside while it has changes that are not saved, so that a crash loses none.
-/// Each running program has a file of its own.
+/// Autosaves a plan with unsaved changes to a recovery file, at most one second after an edit.
+/// Each running program has its own recovery file, which it deletes when it exits normally.
 class PlanRecovery : public QObject {
     Q_OBJECT
 
 public:
-    /// `folder`: where the files go; empty for the application's data folder.
+    /// Keeps recovery files in `folder`, or in the application's data folder if `folder` is empty.
     explicit PlanRecovery(PlanSession &session, const QString &folder = {},
                           QObject *parent = nullptr);
     ~PlanRecovery() override;
 
-    /// What a program that no longer runs left behind, newest first.
-    std::optional<RecoveredPlan> leftBehind() const;
-    /// Takes the file away, once the plan was taken over or refused.
+    /// Returns the newest readable plan that a crashed program left behind, or nothing if none
+    /// exists.
+    std::optional<RecoveredPlan> findAbandonedPlan() const;
+    /// Deletes the recovery file. Call this after the user has recovered or discarded the plan.
     static void discard(const RecoveredPlan &recovered);
-    /// Writes at once what is waiting to be written.
+    /// Writes the recovery file now, or deletes it if the plan is unmodified. A failure is only
+    /// logged.
     void flush();
 
 private:
-    void follow();
-    QString ownFile() const;
+    void scheduleAutosave();
+    QString recoveryFilePath() const;
 
     PlanSession &m_session;
     QString m_folder;
-    QLockFile m_lock; ///< while there is a file: it belongs to a program that runs
-    QTimer m_delay;
+    /// Shows other instances of the program that the owner of the recovery file is still running.
+    QLockFile m_lock;
+    QTimer m_autosaveTimer;
 };
 
 } // namespace das

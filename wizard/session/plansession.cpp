@@ -24,7 +24,8 @@ namespace das {
 
 namespace {
 
-/// Asked for every issue by every page after every key: without lists of keys.
+/// Returns whether the plan key `where` equals `prefix` or is below it. Every page calls this for
+/// every issue after each keystroke, so it avoids allocating lists.
 bool isBelow(QStringView where, QStringView prefix)
 {
     const QStringTokenizer keys(where, u'/');
@@ -37,8 +38,10 @@ bool isBelow(QStringView where, QStringView prefix)
     return true;
 }
 
-/// Another connection may be the first one then, whose password has a name of its own.
-Secrets secretsAfter(Secrets secrets, const ClusterPlan &before, const ClusterPlan &after)
+/// Returns `secrets` with the passwords renamed if a different connection has become the first
+/// one. The password of the first connection is always called kDatabasePasswordName.
+Secrets renameSecretsAfterChange(Secrets secrets, const ClusterPlan &before,
+                                 const ClusterPlan &after)
 {
     const QString name = passwordName(before, after.connection());
     if (name == kDatabasePasswordName)
@@ -54,7 +57,7 @@ Secrets secretsAfter(Secrets secrets, const ClusterPlan &before, const ClusterPl
 
 } // namespace
 
-/// One change of the whole plan: a plan is small, so both states are kept.
+/// An undo step that stores the whole plan before and after a change, which is cheap for a plan.
 class PlanCommand : public QUndoCommand {
 public:
     PlanCommand(PlanSession &session, const QString &text, ClusterPlan after, QString mergeKey,
@@ -64,7 +67,7 @@ public:
           m_before(session.plan()),
           m_after(std::move(after)),
           m_mergeKey(std::move(mergeKey)),
-          m_round(round)
+          m_mergeRound(round)
     {
     }
 
@@ -75,7 +78,8 @@ public:
     bool mergeWith(const QUndoCommand *other) override
     {
         const auto *next = static_cast<const PlanCommand *>(other);
-        if (m_mergeKey.isEmpty() || next->m_mergeKey != m_mergeKey || next->m_round != m_round)
+        if (m_mergeKey.isEmpty() || next->m_mergeKey != m_mergeKey ||
+            next->m_mergeRound != m_mergeRound)
             return false;
         m_after = next->m_after;
         setObsolete(m_after == m_before);
@@ -87,7 +91,7 @@ private:
     ClusterPlan m_before;
     ClusterPlan m_after;
     QString m_mergeKey;
-    int m_round;
+    int m_mergeRound;
 };
 
 PlanSession::PlanSession(QObject *parent) : QObject(parent)
@@ -101,12 +105,12 @@ void PlanSession::update(const QString &text, const Change &change, const QStrin
     change(changed);
     if (changed == m_plan)
         return;
-    if (m_follows)
-        followChange(m_plan, changed, isNew());
-    const QStringList unnamed = unnamedJars(m_plan);
-    for (const QString &key : unnamedJars(changed)) {
-        if (!unnamed.contains(key))
-            m_unwantedJars.insert(key);
+    if (m_updatesDerivedValues)
+        updateDerivedValues(m_plan, changed, isNew());
+    const QStringList emptyKeys = emptyJarKeys(m_plan);
+    for (const QString &key : emptyJarKeys(changed)) {
+        if (!emptyKeys.contains(key))
+            m_clearedJarKeys.insert(key);
     }
     m_undoStack.push(new PlanCommand(*this, text, changed, mergeKey, m_mergeRound));
 }
@@ -118,37 +122,38 @@ void PlanSession::endMerge()
 
 const QList<Issue> &PlanSession::issues() const
 {
-    if (!m_issuesAreCurrent && !m_isCheckDue) {
+    if (!m_issuesAreCurrent && !m_isValidationDeferred) {
         m_issues = validate(m_plan, profile(), m_packs);
         const auto missing =
-            std::stable_partition(m_issues.begin(), m_issues.end(),
-                                  [this](const Issue &issue) { return !isMissing(issue); });
-        m_missing = QList<Issue>(missing, m_issues.end());
+            std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
+                return !isMissingValueIssue(issue);
+            });
+        m_missingValueIssues = QList<Issue>(missing, m_issues.end());
         m_issues.erase(missing, m_issues.end());
         m_issuesAreCurrent = true;
     }
     return m_issues;
 }
 
-const QList<Issue> &PlanSession::missing() const
+const QList<Issue> &PlanSession::missingValueIssues() const
 {
     issues();
-    return m_missing;
+    return m_missingValueIssues;
 }
 
-void PlanSession::showMissing()
+void PlanSession::revealMissingValues()
 {
-    if (std::exchange(m_showsMissing, true) || m_allVisited)
+    if (std::exchange(m_areMissingValuesRevealed, true) || m_allVisited)
         return;
     m_issuesAreCurrent = false;
     emit issuesChanged();
 }
 
-void PlanSession::check()
+void PlanSession::resumeValidation()
 {
-    if (!std::exchange(m_isCheckDue, false))
+    if (!std::exchange(m_isValidationDeferred, false))
         return;
-    takeFoundJars();
+    fillInFoundJars();
     emit issuesChanged();
 }
 
@@ -180,7 +185,8 @@ void PlanSession::setSourceSurvey(const std::optional<PackSurvey> &survey)
     setPacks({survey, m_packs.homes, m_packs.jars});
 }
 
-void PlanSession::setSurveysAround(const QHash<QString, PackSurvey> &homes, const JarSurveys &jars)
+void PlanSession::setHomeAndJarSurveys(const QHash<QString, PackSurvey> &homes,
+                                       const JarSurveys &jars)
 {
     setPacks({m_packs.source, homes, jars});
 }
@@ -217,7 +223,7 @@ QString PlanSession::fileStateText() const
     return m_filePath.isEmpty() ? tr("Not saved") : tr("Saved");
 }
 
-QString PlanSession::resolved(const QString &path) const
+QString PlanSession::resolvePath(const QString &path) const
 {
     if (path == "~"_L1 || path.startsWith("~/"_L1))
         return QDir::cleanPath(QDir::homePath() + path.sliced(1));
@@ -236,12 +242,12 @@ void PlanSession::start(const ClusterPlan &plan, bool modified, const QString &f
     m_fileBytes =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
     m_savedAt = {};
-    m_visited.clear();
-    m_given.clear();
-    m_unwantedJars.clear();
-    m_showsMissing = false;
+    m_visitedSteps.clear();
+    m_everFilledKeys.clear();
+    m_clearedJarKeys.clear();
+    m_areMissingValuesRevealed = false;
     m_allVisited = !filePath.isEmpty() || modified;
-    m_follows = !m_allVisited || isBegunHere(filePath, m_fileBytes);
+    m_updatesDerivedValues = !m_allVisited || wasCreatedInWizard(filePath, m_fileBytes);
     setSecrets({});
     emit planReplaced();
     setPlan(plan);
@@ -257,7 +263,7 @@ Result<> PlanSession::open(const QString &path)
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
         return tl::unexpected(plan.error());
-    for (NodePlan &node : plan->nodes) { // save() makes them relative again
+    for (NodePlan &node : plan->nodes) { // save() makes the snapshot paths relative again.
         if (!node.snapshot.isEmpty())
             node.snapshot = QFileInfo(path).absoluteDir().absoluteFilePath(node.snapshot);
     }
@@ -269,7 +275,7 @@ Result<> PlanSession::open(const QString &path)
 Result<> PlanSession::save(const QString &path)
 {
     const QString absolute = QFileInfo(path).absoluteFilePath();
-    nameDomain(QFileInfo(path).completeBaseName());
+    nameDomainAfterPlan(QFileInfo(path).completeBaseName());
     const Result<ClusterPlan> saved = withSnapshotsBeside(absolute, m_plan);
     if (!saved)
         return tl::unexpected(saved.error());
@@ -278,28 +284,31 @@ Result<> PlanSession::save(const QString &path)
         return written;
     m_filePath = absolute;
     m_fileBytes = bytes;
-    ClusterPlan moved = m_plan; // a deployment renews the copies that belong to the file
+    // Use the snapshot copies next to the plan file from now on, because a deployment updates
+    // those.
+    ClusterPlan moved = m_plan;
     for (qsizetype i = 0; i < moved.nodes.size(); ++i)
-        moved.nodes[i].snapshot = resolved(saved->nodes[i].snapshot);
+        moved.nodes[i].snapshot = resolvePath(saved->nodes[i].snapshot);
     if (moved != m_plan)
         setPlan(moved);
     m_savedAt = QDateTime::currentDateTime();
-    setBegunHere(absolute, bytes, m_follows);
+    setCreatedInWizard(absolute, bytes, m_updatesDerivedValues);
     endMerge();
     m_undoStack.setClean();
     emit fileStateChanged();
     return {};
 }
 
-/// Clusters in one network need domains of their own. Once something may have been written with
-/// the one that new plans have, it stays.
-void PlanSession::nameDomain(const QString &planName)
+/// Derives the cluster domain from the plan's name on the first save, because clusters in one
+/// network need different domains. The domain is kept if the plan may already have been deployed.
+void PlanSession::nameDomainAfterPlan(const QString &planName)
 {
-    static const QRegularExpression notAllowed(u"[^a-z0-9.]+"_s);
-    static const QRegularExpression atEnds(u"\\A[-.]+|[-.]+\\z"_s);
-    const QString name = planName.toLower().replace(notAllowed, u"-"_s).remove(atEnds);
+    static const QRegularExpression invalidCharacters(u"[^a-z0-9.]+"_s);
+    static const QRegularExpression outerPunctuation(u"\\A[-.]+|[-.]+\\z"_s);
+    const QString name =
+        planName.toLower().replace(invalidCharacters, u"-"_s).remove(outerPunctuation);
     if (!m_filePath.isEmpty() || isVisited(u"write"_s) || name.isEmpty() ||
-        m_plan.cluster.domain != kNewDomain)
+        m_plan.cluster.domain != kNewPlanDomain)
         return;
     update(tr("domain named after the plan"),
            [&name](ClusterPlan &plan) { plan.cluster.domain = name + u".das.domain"_s; });
@@ -312,29 +321,30 @@ bool PlanSession::isFileChanged() const
 
 bool PlanSession::isVisited(const QString &stepId) const
 {
-    return m_allVisited || m_visited.contains(stepId);
+    return m_allVisited || m_visitedSteps.contains(stepId);
 }
 
 void PlanSession::markVisited(const QString &stepId)
 {
     if (isVisited(stepId))
         return;
-    m_visited.insert(stepId);
+    m_visitedSteps.insert(stepId);
     emit visitedChanged();
 }
 
-void PlanSession::noteGiven()
+void PlanSession::recordFilledKeys()
 {
-    for (const PlanValue &each : valuesOf(m_plan)) {
-        if (each.isText() && !valueToText(each.value).isEmpty())
-            m_given.insert(each.key);
+    for (const PlanValue &planValue : valuesOf(m_plan)) {
+        if (planValue.isText() && !valueToText(planValue.value).isEmpty())
+            m_everFilledKeys.insert(planValue.key);
     }
 }
 
-bool PlanSession::isMissing(const Issue &issue) const
+bool PlanSession::isMissingValueIssue(const Issue &issue) const
 {
-    // What a pack lacks is known at once: nothing that is typed later brings it.
-    if (m_allVisited || m_showsMissing || m_given.contains(issue.where) || isPackRule(issue.id))
+    // Issues of the product pack are shown at once, because filling in fields cannot resolve them.
+    if (m_allVisited || m_areMissingValuesRevealed || m_everFilledKeys.contains(issue.where) ||
+        isPackRule(issue.id))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
     return found && found->isText() && valueToText(found->value).isEmpty();
@@ -342,26 +352,26 @@ bool PlanSession::isMissing(const Issue &issue) const
 
 void PlanSession::setPlan(const ClusterPlan &plan)
 {
-    const Secrets secrets = secretsAfter(m_secrets, m_plan, plan);
+    const Secrets secrets = renameSecretsAfterChange(m_secrets, m_plan, plan);
     m_plan = plan;
     if (!m_allVisited)
-        noteGiven();
+        recordFilledKeys();
     m_issuesAreCurrent = false;
-    takeFoundJars();
+    fillInFoundJars();
     setSecrets(secrets);
     emit planChanged();
 }
 
-/// What a new plan needs and this machine has is taken without asking.
-void PlanSession::takeFoundJars()
+/// Fills in the empty jar settings of a new plan with matching jars found on this computer.
+void PlanSession::fillInFoundJars()
 {
     if (!isNew() || m_packs.jars.around.isEmpty())
         return;
-    const QStringList unnamed = unnamedJars(m_plan);
-    const QList<Issue> found = issues() + missing();
+    const QStringList emptyKeys = emptyJarKeys(m_plan);
+    const QList<Issue> found = issues() + missingValueIssues();
     for (const Issue &issue : found) {
-        if (!issue.fix.apply || !unnamed.contains(issue.where) ||
-            m_unwantedJars.contains(issue.where))
+        if (!issue.fix.apply || !emptyKeys.contains(issue.where) ||
+            m_clearedJarKeys.contains(issue.where))
             continue;
         issue.fix.apply(m_plan);
         m_issuesAreCurrent = false;
@@ -381,7 +391,7 @@ void PlanSession::setPacks(const PackSurveys &packs)
     m_packs = packs;
     m_issuesAreCurrent = false;
     const ClusterPlan before = m_plan;
-    takeFoundJars();
+    fillInFoundJars();
     if (m_plan == before)
         emit issuesChanged();
     else

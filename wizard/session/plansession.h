@@ -1,5 +1,8 @@
 #pragma once
 
+/// \file
+/// Holds the state of the plan that the wizard edits. main() creates one PlanSession and passes it
+/// to the window and its pages, which follow the session's signals.
 #include "pack/packsurvey.h"
 #include "plan/clusterplan.h"
 #include "plan/issue.h"
@@ -15,8 +18,8 @@
 
 namespace das {
 
-/// The one plan that is being edited, with its file, its undo stack and what validate() finds.
-/// Pages read plan() and change it through update(); nobody else holds a plan that can change.
+/// Owns the plan that is being edited, with its file, undo stack, passwords and validation issues.
+/// Pages read plan() and change it only through update().
 class PlanSession : public QObject {
     Q_OBJECT
 
@@ -26,95 +29,111 @@ public:
     explicit PlanSession(QObject *parent = nullptr);
 
     const ClusterPlan &plan() const { return m_plan; }
-    /// Changes the plan as one undo step named `text` ("add 4 nodes"). Nothing happens if the plan
-    /// stays the same. Successive steps with the same `mergeKey` become one: typing in a field.
+    /// Applies `change` to the plan as one undo step named `text`, such as "add 4 nodes". Does
+    /// nothing if the plan stays the same. Consecutive updates with the same non-empty `mergeKey`,
+    /// such as keystrokes in one field, merge into one undo step.
     void update(const QString &text, const Change &change, const QString &mergeKey = {});
-    /// The next update() is a step of its own even with the same key: the field was left.
+    /// Makes the next update() a separate undo step. Call this when a field loses the focus.
     void endMerge();
     QUndoStack &undoStack() { return m_undoStack; }
 
-    /// What is known of the stock pack and of the homes; whoever reads them says so here.
+    /// Returns the latest surveys of the product pack, the installation folders and the jars.
     const PackSurveys &packs() const { return m_packs; }
     void setSourceSurvey(const std::optional<PackSurvey> &survey);
-    void setSurveysAround(const QHash<QString, PackSurvey> &homes, const JarSurveys &jars);
+    /// Stores the surveys of the jars and of the installation folders, which are keyed by path.
+    void setHomeAndJarSurveys(const QHash<QString, PackSurvey> &homes, const JarSurveys &jars);
 
-    /// What validate() finds in the plan and in its packs, errors first, but for missing().
+    /// Returns the validation issues of the plan and its packs, errors first, without the issues
+    /// that missingValueIssues() returns.
     const QList<Issue> &issues() const;
-    /// What it finds about values of a new plan that nobody has typed yet. They are still to come,
-    /// and no mistake, until the user asks why it does not go on.
-    const QList<Issue> &missing() const;
-    void showMissing();
-    /// The issues of the keys of the plan file that start with one of `prefixes`: "cluster" owns
-    /// "cluster" and "cluster/domain", not "clusters".
+    /// Returns the issues about fields of a new plan that the user has not filled in yet. These are
+    /// not shown as mistakes until revealMissingValues() is called.
+    const QList<Issue> &missingValueIssues() const;
+    /// Reports empty required fields as ordinary issues from now on, until another plan is started.
+    void revealMissingValues();
+    /// Returns the issues whose plan key is one of `prefixes` or below one. The prefix "cluster"
+    /// matches "cluster" and "cluster/domain", but not "clusters".
     QList<Issue> issuesUnder(const QStringList &prefixes) const;
-    /// There are no issues until check() is called: a window can be on the screen before.
-    void checkLater() { m_isCheckDue = true; }
-    /// Until then nobody reads the profiles, which takes as long as opening the window.
-    bool isCheckDue() const { return m_isCheckDue; }
-    void check();
-    /// The issues in the language that the application speaks now.
+    /// Suspends validation until resumeValidation() is called, so that the window appears sooner.
+    void deferValidation() { m_isValidationDeferred = true; }
+    /// Returns whether validation is deferred. Callers should not load the product profiles during
+    /// that time, because loading them takes as long as opening the window.
+    bool isValidationDeferred() const { return m_isValidationDeferred; }
+    /// Ends deferValidation() and emits issuesChanged(). Does nothing if validation is not
+    /// deferred.
+    void resumeValidation();
+    /// Regenerates the issue texts after the application's language has changed.
     void translateIssues();
-    /// Makes the correction of an issue as an undo step.
+    /// Applies the automatic fix of `issue` as an undo step. Does nothing if the issue has no such
+    /// fix.
     void applyFix(const Issue &issue);
-    /// nullptr where the plan's product is not supported, or not chosen yet.
+    /// Returns the product profile, or nullptr if the product is unsupported or not chosen yet.
     const ProductProfile *profile() const;
 
     const Secrets &secrets() const { return m_secrets; }
-    /// Held in memory only.
+    /// Replaces all passwords. The session keeps passwords in memory and never saves them.
     void setSecrets(const Secrets &secrets);
-    /// One of them; without a value it is taken away.
+    /// Sets the password called `name`, or removes it if `value` is std::nullopt.
     void setSecret(const QString &name, const std::optional<QString> &value);
 
-    /// The plan's file; empty if it has none yet.
+    /// Returns the path of the plan file, or an empty string if the plan was never saved.
     const QString &filePath() const { return m_filePath; }
     /// Returns an ID that is new for each plan that is started or opened. See ClusterWork::draftId.
     QString draftId() const { return m_draftId; }
-    /// The file's name without its suffix, or "New plan".
+    /// Returns the name of the plan file without its suffix, or "New plan" if there is no file.
     QString name() const;
-    /// Whether the plan was begun since the program started.
+    /// Returns whether the plan was started from scratch in this run, not opened, imported or
+    /// recovered.
     bool isNew() const { return !m_allVisited; }
-    /// Whether values that others say already follow these: in a plan that was begun in a window,
-    /// also after it was saved and opened again. One that was read from homes says what is there.
-    bool follows() const { return m_follows; }
-    /// For a plan that comes back after a crash.
-    void setFollows(bool follows) { m_follows = follows; }
+    /// Returns whether edits also update derived values (see derivedvalues.h). This holds for a
+    /// plan that was created in the wizard, even after it is reopened. It does not hold for an
+    /// imported plan, whose values describe an existing cluster.
+    bool updatesDerivedValues() const { return m_updatesDerivedValues; }
+    /// Restores the value of updatesDerivedValues() for a plan that is recovered after a crash.
+    void setUpdatesDerivedValues(bool updatesDerivedValues)
+    {
+        m_updatesDerivedValues = updatesDerivedValues;
+    }
     bool isModified() const { return !m_undoStack.isClean(); }
-    /// "Changed, not saved", "Saved 14:02".
+    /// Returns the save status for display, such as "Unsaved changes" or "Saved 14:02".
     QString fileStateText() const;
-    /// Whether the file holds something else than when this session read or wrote it last.
+    /// Returns whether the plan file has changed on disk since this session last read or wrote it.
     bool isFileChanged() const;
-    /// `path` as somebody means it who types it: ~ is the home folder, and a relative one counts
-    /// from the folder of the plan file.
-    QString resolved(const QString &path) const;
+    /// Resolves a path that the user entered. A leading ~ expands to the user's home folder. A
+    /// relative path is resolved against the folder of the plan file, if there is a plan file.
+    QString resolvePath(const QString &path) const;
 
-    /// Begins another plan, which has no file. `modified`: there is something to save already.
+    /// Replaces the plan, and clears the undo stack and the passwords. Pass true for `modified` if
+    /// the plan already has unsaved content, as an imported or recovered plan does.
     void start(const ClusterPlan &plan, bool modified = false, const QString &filePath = {});
+    /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
+    /// Saves the plan to `path`, with copies of its snapshots. Fails if a file cannot be written.
     Result<> save(const QString &path);
 
-    /// The steps that were on screen; in a plan from a file all count as visited.
+    /// Returns whether the user has seen the step. Unless isNew(), every step counts as visited.
     bool isVisited(const QString &stepId) const;
     void markVisited(const QString &stepId);
 
 signals:
-    /// The plan has other values now: pages load, drawings are made again.
+    /// Emitted when any value of the plan changes, so that pages and diagrams can reload.
     void planChanged();
-    /// The plan is as it was, but its packs tell something else.
+    /// Emitted when the issues may have changed although the plan has not, as after a pack survey.
     void issuesChanged();
-    /// Another plan was opened or begun; planChanged() follows.
+    /// Emitted when another plan is opened or started. planChanged() is emitted afterwards.
     void planReplaced();
     void secretsChanged();
-    /// Name, file, modified or saved: the title of the window.
+    /// Emitted when the plan's file path or modified state changes, and after each save.
     void fileStateChanged();
     void visitedChanged();
 
 private:
     friend class PlanCommand;
     void setPlan(const ClusterPlan &plan);
-    void noteGiven();
-    void takeFoundJars();
-    void nameDomain(const QString &planName);
-    bool isMissing(const Issue &issue) const;
+    void recordFilledKeys();
+    void fillInFoundJars();
+    void nameDomainAfterPlan(const QString &planName);
+    bool isMissingValueIssue(const Issue &issue) const;
     void setPacks(const PackSurveys &packs);
 
     ClusterPlan m_plan;
@@ -123,23 +142,25 @@ private:
     QUndoStack m_undoStack;
     QString m_filePath;
     QString m_draftId;
-    QByteArray m_fileBytes; ///< as they were read or written last
+    QByteArray m_fileBytes; ///< The content of the plan file when it was last read or written.
     QDateTime m_savedAt;
-    QSet<QString> m_visited;
+    QSet<QString> m_visitedSteps;
     bool m_allVisited = false;
-    bool m_follows = true;
+    bool m_updatesDerivedValues = true;
     int m_mergeRound = 0;
-    QSet<QString> m_given;        ///< keys of the texts that a new plan has or had
-    QSet<QString> m_unwantedJars; ///< keys of those that somebody took out
-    bool m_showsMissing = false;
+    /// The plan keys of the text values that have been non-empty at some time in a new plan.
+    QSet<QString> m_everFilledKeys;
+    /// The plan keys of the jar settings that an edit left empty. They are not filled in again.
+    QSet<QString> m_clearedJarKeys;
+    bool m_areMissingValuesRevealed = false;
     mutable QList<Issue> m_issues;
-    mutable QList<Issue> m_missing;
+    mutable QList<Issue> m_missingValueIssues;
     mutable bool m_issuesAreCurrent = false;
-    bool m_isCheckDue = false;
+    bool m_isValidationDeferred = false;
 };
 
-/// Whether the key `where` of the plan file is one of `prefixes` or below it. "*" stands for any
-/// one key: "nodes/*/database".
+/// Returns whether the plan key `where` equals one of `prefixes` or is below one. In a prefix, "*"
+/// matches any one segment, as in "nodes/*/database".
 bool isUnder(const QString &where, const QStringList &prefixes);
 
 } // namespace das

@@ -17,8 +17,8 @@ namespace {
 constexpr qsizetype kMaxCount = 10;
 
 const QString kRecentKey = u"recentPlans"_s;
-const QString kDoneKey = u"doneSteps"_s;
-const QString kBegunKey = u"begunPlans"_s;
+const QString kDoneStepsKey = u"doneSteps"_s;
+const QString kCreatedPlansKey = u"begunPlans"_s;
 
 QString dayText(const QDateTime &when, const QDateTime &now)
 {
@@ -65,34 +65,34 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 
 QStringList doneSteps(const QString &path)
 {
-    return QSettings().value(kDoneKey).toMap().value(path).toStringList();
+    return QSettings().value(kDoneStepsKey).toMap().value(path).toStringList();
 }
 
 void setDoneSteps(const QString &path, const QStringList &ids)
 {
     QSettings settings;
-    QVariantMap done = settings.value(kDoneKey).toMap();
+    QVariantMap done = settings.value(kDoneStepsKey).toMap();
     const QStringList recent = settings.value(kRecentKey).toStringList();
     done.removeIf([&recent](auto entry) { return !recent.contains(entry.key()); });
     done.insert(path, ids);
-    settings.setValue(kDoneKey, done);
+    settings.setValue(kDoneStepsKey, done);
 }
 
-bool isBegunHere(const QString &path, const QByteArray &bytes)
+bool wasCreatedInWizard(const QString &path, const QByteArray &bytes)
 {
-    const QVariantMap begun = QSettings().value(kBegunKey).toMap();
-    return begun.contains(path) && begun[path].toString() == sha256Of(bytes);
+    const QVariantMap hashByPath = QSettings().value(kCreatedPlansKey).toMap();
+    return hashByPath.contains(path) && hashByPath[path].toString() == sha256Of(bytes);
 }
 
-void setBegunHere(const QString &path, const QByteArray &bytes, bool isBegunHere)
+void setCreatedInWizard(const QString &path, const QByteArray &bytes, bool isCreatedInWizard)
 {
     QSettings settings;
-    QVariantMap begun = settings.value(kBegunKey).toMap();
-    begun.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
-    begun.remove(path);
-    if (isBegunHere)
-        begun.insert(path, sha256Of(bytes));
-    settings.setValue(kBegunKey, begun);
+    QVariantMap hashByPath = settings.value(kCreatedPlansKey).toMap();
+    hashByPath.removeIf([](auto entry) { return !QFile::exists(entry.key()); });
+    hashByPath.remove(path);
+    if (isCreatedInWizard)
+        hashByPath.insert(path, sha256Of(bytes));
+    settings.setValue(kCreatedPlansKey, hashByPath);
 }
 
 } // namespace das

@@ -8,29 +8,30 @@
 
 namespace das {
 
-/// The plan files that were opened or saved last and are still there, newest first.
+/// Returns the paths of the recently opened or saved plan files that still exist, newest first.
 QStringList recentPlans();
 void addRecentPlan(const QString &path);
 
-/// What a list says of a plan file.
+/// The display texts for one row in the list of recent plans.
 struct RecentPlan {
     QString path;
-    QString product; ///< "DAS 3.0.0", or that the file cannot be read
-    QString nodes;
-    QString saved; ///< "today 14:02"
+    QString product; ///< The product title, such as "DAS 3.0.0", or "cannot be read".
+    QString nodes;   ///< The number of nodes. Empty if the plan file cannot be read.
+    QString saved;   ///< The modification time of the plan file, such as "today 14:02".
 
     bool operator==(const RecentPlan &) const = default;
 };
+/// Reads the plan file at `path` and returns its row. The date is worded relative to `now`.
 RecentPlan describeRecentPlan(const QString &path, const QDateTime &now);
 
-/// The ids of the steps after writing that were ticked off for a plan file; they are kept as long
-/// as it is among the recent ones.
+/// Returns the IDs of the runbook steps that the user has marked as done for a plan file. They are
+/// remembered as long as the file is among the recent plans.
 QStringList doneSteps(const QString &path);
 void setDoneSteps(const QString &path, const QStringList &ids);
 
-/// Whether the plan of that file was begun in a window of this account (PlanSession::follows()).
-/// With other `bytes` than were saved it may be another plan, such as one read from homes.
-bool isBegunHere(const QString &path, const QByteArray &bytes);
-void setBegunHere(const QString &path, const QByteArray &bytes, bool isBegunHere);
+/// Returns whether this user created the plan file in the wizard. Returns false if `bytes` differs
+/// from the content that the wizard saved, because an imported plan may have replaced the file.
+bool wasCreatedInWizard(const QString &path, const QByteArray &bytes);
+void setCreatedInWizard(const QString &path, const QByteArray &bytes, bool isCreatedInWizard);
 
 } // namespace das

@@ -11,74 +11,75 @@ namespace das {
 
 RememberedPasswords &RememberedPasswords::of(PlanSession &session)
 {
-    auto *known = session.findChild<RememberedPasswords *>();
-    return known == nullptr ? *new RememberedPasswords(session) : *known;
+    auto *existing = session.findChild<RememberedPasswords *>();
+    return existing == nullptr ? *new RememberedPasswords(session) : *existing;
 }
 
 RememberedPasswords::RememberedPasswords(PlanSession &session)
     : QObject(&session),
       m_session(session)
 {
-    m_delay.setSingleShot(true);
-    m_delay.setInterval(400ms); // an account is typed letter by letter
-    connect(&m_delay, &QTimer::timeout, this, &RememberedPasswords::lookUp);
+    m_lookupTimer.setSingleShot(true);
+    m_lookupTimer.setInterval(400ms); // Wait until the user has finished typing a user name.
+    connect(&m_lookupTimer, &QTimer::timeout, this, &RememberedPasswords::lookUpPasswords);
     connect(&session, &PlanSession::planReplaced, this, [this] { m_entries.clear(); });
-    connect(&session, &PlanSession::planChanged, this, &RememberedPasswords::followAccounts);
+    connect(&session, &PlanSession::planChanged, this, &RememberedPasswords::updateKeyringKeys);
     connect(&session, &PlanSession::secretsChanged, this, &RememberedPasswords::changed);
 }
 
-void RememberedPasswords::setRing(Keyring &ring)
+void RememberedPasswords::setKeyring(Keyring &keyring)
 {
-    m_ring = &ring;
-    followAccounts();
+    m_keyring = &keyring;
+    updateKeyringKeys();
 }
 
 bool RememberedPasswords::canRemember(const QString &name) const
 {
-    return m_isRingThere && !m_entries.value(name).key.isEmpty() && typed(name).has_value();
+    return m_isKeyringAvailable && !m_entries.value(name).key.isEmpty() &&
+           sessionPassword(name).has_value();
 }
 
 bool RememberedPasswords::isRemembered(const QString &name) const
 {
-    return m_entries.value(name).kept.has_value();
+    return m_entries.value(name).storedPassword.has_value();
 }
 
-bool RememberedPasswords::isRefused(const QString &name) const
+bool RememberedPasswords::hasRequestFailed(const QString &name) const
 {
-    return m_entries.value(name).isRefused;
+    return m_entries.value(name).hasRequestFailed;
 }
 
 void RememberedPasswords::remember(const QString &name)
 {
-    if (const std::optional<QString> value = typed(name); canRemember(name) && value)
-        m_ring->write(m_entries[name].key, *value, whenDone(name, value));
+    if (const std::optional<QString> value = sessionPassword(name); canRemember(name) && value)
+        m_keyring->write(m_entries[name].key, *value, storeCallback(name, value));
 }
 
 void RememberedPasswords::forget(const QString &name)
 {
     if (isRemembered(name))
-        m_ring->remove(m_entries[name].key, whenDone(name, std::nullopt));
+        m_keyring->remove(m_entries[name].key, storeCallback(name, std::nullopt));
 }
 
-void RememberedPasswords::wasTyped(const QString &name)
+void RememberedPasswords::syncAfterEdit(const QString &name)
 {
-    if (!isRemembered(name) || m_entries[name].kept == typed(name))
+    if (!isRemembered(name) || m_entries[name].storedPassword == sessionPassword(name))
         return;
-    if (typed(name))
+    if (sessionPassword(name))
         remember(name);
     else
         forget(name);
 }
 
-std::optional<QString> RememberedPasswords::typed(const QString &name) const
+std::optional<QString> RememberedPasswords::sessionPassword(const QString &name) const
 {
     const Secrets &secrets = m_session.secrets();
     return secrets.contains(name) ? std::optional(secrets.value(name)) : std::nullopt;
 }
 
-void RememberedPasswords::followAccounts()
+void RememberedPasswords::updateKeyringKeys()
 {
-    if (m_ring == nullptr)
+    if (m_keyring == nullptr)
         return;
     const QStringList names = keyringPasswordNames(m_session.plan());
     m_entries.removeIf([&names](auto entry) { return !names.contains(entry.key()); });
@@ -87,58 +88,59 @@ void RememberedPasswords::followAccounts()
         const Entry before = m_entries.value(name);
         if (key == before.key)
             continue;
-        // The password of one account is not that of another.
-        if (before.kept && before.kept == typed(name))
+        // The user or server has changed, so drop the password that came from the old keyring
+        // entry.
+        if (before.storedPassword && before.storedPassword == sessionPassword(name))
             m_session.setSecret(name, std::nullopt);
         m_entries.insert(name, {key});
-        m_delay.start();
+        m_lookupTimer.start();
         emit changed();
     }
 }
 
-void RememberedPasswords::lookUp()
+void RememberedPasswords::lookUpPasswords()
 {
     const QStringList names = m_entries.keys();
     for (const QString &name : names) {
         Entry &entry = m_entries[name];
         if (entry.key.isEmpty() || std::exchange(entry.isLookedUp, true))
             continue;
-        m_ring->read(entry.key, forAccount(name, [this, name](const KeyringReply &answer) {
-                         if (answer.kind == KeyringReply::Done)
-                             takeFound(name, answer.password);
-                     }));
+        m_keyring->read(entry.key, guardedCallback(name, [this, name](const KeyringReply &reply) {
+                            if (reply.kind == KeyringReply::Done)
+                                applyStoredPassword(name, reply.password);
+                        }));
     }
 }
 
-void RememberedPasswords::takeFound(const QString &name, const QString &password)
+void RememberedPasswords::applyStoredPassword(const QString &name, const QString &password)
 {
-    m_entries[name].kept = password;
-    if (!typed(name)) // which wins
+    m_entries[name].storedPassword = password;
+    if (!sessionPassword(name)) // A password that the user entered takes precedence.
         m_session.setSecret(name, password);
 }
 
-Keyring::Callback RememberedPasswords::forAccount(const QString &name,
-                                                  const Keyring::Callback &take)
+Keyring::Callback RememberedPasswords::guardedCallback(const QString &name,
+                                                       const Keyring::Callback &handleReply)
 {
     return [self = QPointer(this), name, key = m_entries.value(name).key,
-            take](const KeyringReply &answer) {
+            handleReply](const KeyringReply &reply) {
         if (self.isNull())
             return;
-        self->m_isRingThere = answer.kind != KeyringReply::NoKeyring;
+        self->m_isKeyringAvailable = reply.kind != KeyringReply::NoKeyring;
         if (self->m_entries.value(name).key == key)
-            take(answer);
+            handleReply(reply);
         emit self->changed();
     };
 }
 
-Keyring::Callback RememberedPasswords::whenDone(const QString &name,
-                                                const std::optional<QString> &kept)
+Keyring::Callback RememberedPasswords::storeCallback(const QString &name,
+                                                     const std::optional<QString> &storedPassword)
 {
-    return forAccount(name, [this, name, kept](const KeyringReply &answer) {
+    return guardedCallback(name, [this, name, storedPassword](const KeyringReply &reply) {
         Entry &entry = m_entries[name];
-        entry.isRefused = answer.kind != KeyringReply::Done;
-        if (!entry.isRefused)
-            entry.kept = kept;
+        entry.hasRequestFailed = reply.kind != KeyringReply::Done;
+        if (!entry.hasRequestFailed)
+            entry.storedPassword = storedPassword;
     });
 }
 

@@ -13,57 +13,58 @@ namespace das {
 struct ClusterPlan;
 class PlanSession;
 
-/// The passwords of a session's accounts in a keyring. They are looked for when a plan is opened
-/// and when it names another account, and fill in what nobody has typed. They are kept and deleted
-/// only as the user asks. Nothing here is waited for.
+/// Connects the passwords of a session to the desktop's keyring. When a plan is opened or one of
+/// its users changes, the stored passwords fill in those that have not been entered. Passwords are
+/// stored and deleted only on request. All keyring operations are asynchronous.
 class RememberedPasswords : public QObject {
     Q_OBJECT
 
 public:
-    /// The one of this session, which owns it. It has no ring until it is given one.
+    /// Returns the instance for `session`, creating it on first use. The session owns it.
     static RememberedPasswords &of(PlanSession &session);
-    /// Not owned; it outlives the session.
-    void setRing(Keyring &ring);
+    /// Sets the keyring to use. The keyring is not owned and must outlive the session.
+    void setKeyring(Keyring &keyring);
 
-    /// Whether a ring has answered.
-    bool isRingThere() const { return m_isRingThere; }
-    /// Whether there is a password of that name (plan/secrets.h) to keep, and an account to keep
-    /// it for.
+    /// Returns whether a keyring service answered the most recent request.
+    bool isKeyringAvailable() const { return m_isKeyringAvailable; }
+    /// Returns whether the password `name` (see plan/secrets.h) can be stored: a keyring is
+    /// available, the password has been entered, and the plan names the user that it belongs to.
     bool canRemember(const QString &name) const;
     bool isRemembered(const QString &name) const;
-    /// Whether the ring did not do what it was last asked to.
-    bool isRefused(const QString &name) const;
+    /// Returns whether the last request to store or delete this password failed.
+    bool hasRequestFailed(const QString &name) const;
 
     void remember(const QString &name);
     void forget(const QString &name);
-    /// The user has typed it: a remembered one is brought up to date.
-    void wasTyped(const QString &name);
+    /// Updates or deletes the keyring entry after the user has edited a remembered password.
+    void syncAfterEdit(const QString &name);
 
 signals:
     void changed();
 
 private:
     struct Entry {
-        QString key; ///< of the ring; empty: the plan names no account
+        QString key; ///< The key in the keyring. Empty if the plan names no user for the password.
         bool isLookedUp = false;
-        bool isRefused = false;
-        std::optional<QString> kept = {}; ///< what the ring has
+        bool hasRequestFailed = false;
+        std::optional<QString> storedPassword = {}; ///< The password in the keyring, if known.
     };
 
     explicit RememberedPasswords(PlanSession &session);
-    void followAccounts();
-    void lookUp();
-    void takeFound(const QString &name, const QString &password);
-    /// Takes an answer only while the plan still names the account that it is for.
-    Keyring::Callback forAccount(const QString &name, const Keyring::Callback &take);
-    Keyring::Callback whenDone(const QString &name, const std::optional<QString> &kept);
-    std::optional<QString> typed(const QString &name) const;
+    void updateKeyringKeys();
+    void lookUpPasswords();
+    void applyStoredPassword(const QString &name, const QString &password);
+    /// Wraps `handleReply` so that it runs only if the password still has the same keyring key.
+    Keyring::Callback guardedCallback(const QString &name, const Keyring::Callback &handleReply);
+    Keyring::Callback storeCallback(const QString &name,
+                                    const std::optional<QString> &storedPassword);
+    std::optional<QString> sessionPassword(const QString &name) const;
 
     PlanSession &m_session;
-    Keyring *m_ring = nullptr;
-    bool m_isRingThere = false;
-    QMap<QString, Entry> m_entries; ///< by the name of the password
-    QTimer m_delay;
+    Keyring *m_keyring = nullptr;
+    bool m_isKeyringAvailable = false;
+    QMap<QString, Entry> m_entries; ///< The entries, keyed by password name.
+    QTimer m_lookupTimer;
 };
 
 } // namespace das

@@ -14,8 +14,8 @@ namespace {
 
 const QString kProductKey = u"lastProduct"_s;
 
-/// Those that the program found on this machine.
-void keepJars(const ClusterPlan &before, ClusterPlan &plan)
+/// Copies the JDBC driver and the SVN client libraries, which the wizard may have found by itself.
+void copyJarSettings(const ClusterPlan &before, ClusterPlan &plan)
 {
     plan.connection().driverJar = before.connection().driverJar;
     plan.connection().driverClass = before.connection().driverClass;
@@ -29,24 +29,24 @@ bool isStartPlanWith(const ClusterPlan &plan, bool withSampleValues)
     return std::ranges::any_of(kAllPatterns, [&](Pattern pattern) {
         ClusterPlan candidate = startPlan(pattern, withSampleValues, plan.product);
         candidate.source = plan.source;
-        keepJars(plan, candidate);
+        copyJarSettings(plan, candidate);
         return candidate == plan;
     });
 }
 
-/// Those that the product has, the usual one first.
-QList<Pattern> patternsOf(const QString &productId)
+/// Returns the deployment patterns that the product supports, with the default pattern first.
+QList<Pattern> supportedPatterns(const QString &productId)
 {
     const ProductProfile *profile = profileById(productId);
     return profile != nullptr ? profile->patterns : QList<Pattern>{Pattern::FullyDistributed};
 }
 
-/// `before` as that product, pattern and values begin it, with the pack if one was chosen.
-ClusterPlan restarted(const ClusterPlan &before, const QString &productId, Pattern pattern,
-                      bool withSampleValues)
+/// Returns a new startPlan() that keeps the jars of `before`, and its pack if the user chose one.
+ClusterPlan recreateStartPlan(const ClusterPlan &before, const QString &productId, Pattern pattern,
+                              bool withSampleValues)
 {
     ClusterPlan plan = startPlan(pattern, withSampleValues, productId);
-    keepJars(before, plan);
+    copyJarSettings(before, plan);
     const bool isChosen = !before.source.isEmpty() &&
                           before.source != samplePlan(before.pattern, before.product).source;
     if (isChosen)
@@ -70,27 +70,27 @@ ClusterPlan startPlan(Pattern pattern, bool withSampleValues, const QString &pro
     plan.databases = sample.databases;
     plan.databases.local = {.isEmbedded = true};
     plan.registry = sample.registry;
-    plan.cluster.domain = kNewDomain;
+    plan.cluster.domain = kNewPlanDomain;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind = sample.deploymentSync.kind;
     if (pattern == Pattern::Custom)
         return plan;
     for (const NodePlan &node : sample.nodes) {
-        NodePlan &begun = plan.nodes.emplaceBack();
-        begun.id = node.id;
-        begun.roles = node.roles;
-        begun.port = node.port;
-        begun.portOffset = node.portOffset;
+        NodePlan &newNode = plan.nodes.emplaceBack();
+        newNode.id = node.id;
+        newNode.roles = node.roles;
+        newNode.port = node.port;
+        newNode.portOffset = node.portOffset;
     }
     plan.spark.masterCount = 0;
-    deriveEmpty(plan);
+    fillDerivedValues(plan);
     return plan;
 }
 
 ClusterPlan restartedPlan(const ClusterPlan &before, Pattern pattern, bool withSampleValues)
 {
-    return restarted(before, before.product, pattern, withSampleValues);
+    return recreateStartPlan(before, before.product, pattern, withSampleValues);
 }
 
 void changeProduct(ClusterPlan &plan, const QString &productId)
@@ -99,11 +99,11 @@ void changeProduct(ClusterPlan &plan, const QString &productId)
         plan.product = productId;
         return;
     }
-    const QList<Pattern> patterns = patternsOf(productId);
-    const bool isChosen = plan.pattern != patternsOf(plan.product).first();
-    const bool isKept = isChosen && patterns.contains(plan.pattern);
-    plan = restarted(plan, productId, isKept ? plan.pattern : patterns.first(),
-                     isSampleStartPlan(plan));
+    const QList<Pattern> patterns = supportedPatterns(productId);
+    const bool isChosen = plan.pattern != supportedPatterns(plan.product).first();
+    const bool keepsPattern = isChosen && patterns.contains(plan.pattern);
+    plan = recreateStartPlan(plan, productId, keepsPattern ? plan.pattern : patterns.first(),
+                             isSampleStartPlan(plan));
 }
 
 bool isStartPlan(const ClusterPlan &plan)
@@ -124,7 +124,8 @@ QString defaultProductId()
 ClusterPlan newPlan()
 {
     const QString product = QSettings().value(kProductKey, defaultProductId()).toString();
-    // As the profiles have it, which take too long to read before there is a window.
+    // This repeats the profiles' default patterns, because loading the profiles would delay the
+    // window.
     const bool isDas = product.startsWith("wso2das-"_L1);
     return startPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, false, product);
 }

@@ -4,30 +4,30 @@
 
 namespace das {
 
-/// The plan that a pattern begins with: its nodes by name and role, either with the values of the
-/// guide or with everything else to be filled in. A custom plan without values has no nodes.
+/// Returns the initial plan for a deployment pattern, with its nodes and their roles. With
+/// `withSampleValues` it is the complete sample plan; otherwise the user must fill in addresses and
+/// hosts. A custom plan without sample values has no nodes.
 ClusterPlan startPlan(Pattern pattern, bool withSampleValues, const QString &productId);
 
-/// The same for another pattern or other values in place of `before`: a pack that was chosen stays.
+/// Returns a new startPlan() that keeps the product, the chosen pack and the jars of `before`.
 ClusterPlan restartedPlan(const ClusterPlan &before, Pattern pattern, bool withSampleValues);
 
-/// Makes the plan one for another product. While nothing in it is the user's own it begins anew, by
-/// the pattern that is usual for that product if the present one was not chosen, or cannot be kept.
+/// Switches the plan to another product. A plan that the user has not edited is recreated for that
+/// product. It keeps a pattern that the user chose if the product supports it, and otherwise gets
+/// the product's default pattern.
 void changeProduct(ClusterPlan &plan, const QString &productId);
 
-/// Whether nothing in the plan is the user's own: it is still a startPlan(), of whatever pattern,
-/// product and pack.
+/// Returns whether the plan is an unedited startPlan(), apart from its product pack and jars.
 bool isStartPlan(const ClusterPlan &plan);
-/// The same, of the plans with sample values only.
+/// Returns whether the plan is an unedited startPlan() with sample values.
 bool isSampleStartPlan(const ClusterPlan &plan);
 
-/// The product of the first plan, until another or a pack is chosen.
+/// Returns the ID of the product for new plans when no product has been remembered yet.
 QString defaultProductId();
 
-/// What one begins with: a plan for the product of the last one, in the pattern that it usually
-/// has.
+/// Returns an empty plan for the most recently used product, in that product's default pattern.
 ClusterPlan newPlan();
-/// The product of a plan that was opened or saved.
+/// Saves the product that newPlan() uses in the settings. Ignores an unsupported product.
 void rememberProduct(const QString &productId);
 
 } // namespace das

@@ -102,7 +102,8 @@ void StartPage::load(const ClusterPlan &plan)
     }
     if (m_recentList == nullptr && m_pack != nullptr)
         loadRecentPlans(); // whose products are in the profiles
-    const ProductProfile *profile = session().isCheckDue() ? nullptr : session().profile();
+    const ProductProfile *profile =
+        session().isValidationDeferred() ? nullptr : session().profile();
     for (const auto &[pattern, card] : m_cards.asKeyValueRange()) {
         card->setChosen(pattern == plan.pattern);
         const bool isThere = profile == nullptr || profile->patterns.contains(pattern);
@@ -111,7 +112,7 @@ void StartPage::load(const ClusterPlan &plan)
             isThere ? QString()
                     : tr("%1 does not support this deployment pattern.").arg(profile->title));
     }
-    const bool isOpen = !session().isCheckDue() && isStartPlan(plan);
+    const bool isOpen = !session().isValidationDeferred() && isStartPlan(plan);
     m_sample->setEnabled(isOpen);
     setHelp(*m_sample, isOpen ? tr("Enters the nodes and hosts of WSO2's guide, to try DAS Setup.")
                               : tr("The plan contains your own values."));
@@ -125,7 +126,7 @@ void StartPage::load(const ClusterPlan &plan)
 void StartPage::showEvent(QShowEvent *event)
 {
     PlanPage::showEvent(event);
-    if (!session().isCheckDue())
+    if (!session().isValidationDeferred())
         loadRecentPlans();
 }
 
@@ -155,7 +156,7 @@ void StartPage::dropEvent(QDropEvent *event)
 /// All but the cards, once the window is there: the profiles take long to read.
 void StartPage::addRest()
 {
-    if (m_product != nullptr || session().isCheckDue())
+    if (m_product != nullptr || session().isValidationDeferred())
         return;
     delete body()->takeAt(body()->count() - 1);
     body()->addWidget(newIssueStrip({u"product"_s, u"pattern"_s}, u"startFindings"_s));

@@ -31,7 +31,7 @@ void RememberCheck::setPasswordName(const QString &name)
 
 QString RememberCheck::explanation() const
 {
-    if (m_rememberedPasswords.isRefused(m_passwordName))
+    if (m_rememberedPasswords.hasRequestFailed(m_passwordName))
         return tr("The keyring is locked or unavailable. The password was not saved.");
     return m_rememberedPasswords.isRemembered(m_passwordName)
                ? tr("The password is saved in the keyring, not in the plan.")
@@ -40,7 +40,7 @@ QString RememberCheck::explanation() const
 
 void RememberCheck::load()
 {
-    setVisible(m_rememberedPasswords.isRingThere());
+    setVisible(m_rememberedPasswords.isKeyringAvailable());
     setEnabled(m_rememberedPasswords.canRemember(m_passwordName));
     setChecked(m_rememberedPasswords.isRemembered(m_passwordName));
     emit changed();

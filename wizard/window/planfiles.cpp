@@ -126,7 +126,7 @@ bool PlanFiles::eventFilter(QObject * /*watched*/, QEvent *event)
 
 void PlanFiles::offerRecovery()
 {
-    const std::optional<RecoveredPlan> recovered = m_recovery.leftBehind();
+    const std::optional<RecoveredPlan> recovered = m_recovery.findAbandonedPlan();
     if (!recovered)
         return;
     const QString name = recovered->filePath.isEmpty()
@@ -137,7 +137,7 @@ void PlanFiles::offerRecovery()
                        tr("&Recover"), [this, plan = *recovered](bool shouldDiscard) {
                            if (!shouldDiscard) {
                                m_session.start(plan.plan, true, plan.filePath);
-                               m_session.setFollows(plan.follows);
+                               m_session.setUpdatesDerivedValues(plan.updatesDerivedValues);
                            }
                            PlanRecovery::discard(plan);
                        });

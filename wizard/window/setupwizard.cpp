@@ -197,7 +197,7 @@ void SetupWizard::paintEvent(QPaintEvent *event)
     QWizard::paintEvent(event);
     if (std::exchange(m_isPainted, true))
         return;
-    QMetaObject::invokeMethod(&m_session, &PlanSession::check, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(&m_session, &PlanSession::resumeValidation, Qt::QueuedConnection);
     m_pages->createRemainingPages();
 }
 
@@ -262,7 +262,7 @@ void SetupWizard::pageEntered(int id)
         return;
     m_session.endMerge();
     if (m_pages->entries()[id].section != StepSection::Plan)
-        m_session.showMissing(); // The user has left the pages where values are entered.
+        m_session.revealMissingValues(); // The user has left the pages where values are entered.
     refresh();
     setTabOrders();
     trimWizardFrame(*this);
@@ -344,7 +344,7 @@ void SetupWizard::focusFirstIssue()
 {
     PlanPage *page = currentPlanPage();
     if (!page->missingValueIssues().isEmpty())
-        m_session.showMissing();
+        m_session.revealMissingValues();
     const QList<Issue> issues = page->pageIssues(); // Errors are sorted first.
     if (!issues.isEmpty())
         page->focusField(issues.first().where);
