@@ -284,7 +284,6 @@ const DatabaseType *databaseTypeOfJar(const QString &name)
 
 bool isMySql(const DatabaseType &type)
 {
-    // Compare names instead of addresses, because each plugin has its own copy of the type table.
     return type.name == defaultDatabaseType().name;
 }
 
