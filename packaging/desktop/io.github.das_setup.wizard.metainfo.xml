@@ -30,12 +30,12 @@
     <mediatype>application/vnd.das-setup.plan+json</mediatype>
   </provides>
   <languages>
-    <lang percentage="100">en</lang>
-    <lang percentage="100">de</lang>
-    <lang percentage="100">es</lang>
-    <lang percentage="100">pt_BR</lang>
-    <lang percentage="100">zh_CN</lang>
-    <lang percentage="100">ar</lang>
+    <lang>en</lang>
+    <lang>de</lang>
+    <lang>es</lang>
+    <lang>pt_BR</lang>
+    <lang>zh_CN</lang>
+    <lang>ar</lang>
   </languages>
   <content_rating type="oars-1.1"/>
   <releases>
