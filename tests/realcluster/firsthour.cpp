@@ -73,7 +73,7 @@ private slots:
     {
         QVERIFY2(driver().isNextEnabled(), qPrintable(driver().reason()));
         driver().next();
-        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isHeld(), kDeploying);
+        QTRY_VERIFY_WITH_TIMEOUT(!driver().wizard().isNavigationBlocked(), kDeploying);
         QCOMPARE(headline(), u"2 nodes have joined the cluster"_s);
         QVERIFY(driver().find(u"openConsoleButton"_s)->isVisible());
     }
