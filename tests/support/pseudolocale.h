@@ -4,8 +4,8 @@
 
 namespace das::test {
 
-inline constexpr QChar kPseudoBegin(0x27E6); // ⟦
-inline constexpr QChar kPseudoEnd(0x27E7);   // ⟧
+inline constexpr QChar kPseudoBegin(0x27E6); ///< The opening bracket ⟦ of a pseudo-translation.
+inline constexpr QChar kPseudoEnd(0x27E7);   ///< The closing bracket ⟧ of a pseudo-translation.
 
 /// A pseudo-localization translator. It wraps each of the program's texts in ⟦ and ⟧ and makes it a
 /// third longer, like German. A visible text without these brackets is not translatable.

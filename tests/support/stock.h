@@ -8,8 +8,8 @@ namespace das::test {
 inline constexpr char kMissingStockReason[] =
     "WSO2's original files are missing. Set DAS_SETUP_STOCK to a folder of unpacked product packs.";
 
-/// The folder with the stock trees: DAS_SETUP_STOCK, else ../shared/stock beside the checkout;
-/// empty where there is none.
+/// Returns the folder that contains WSO2's unpacked product packs: DAS_SETUP_STOCK if it is set,
+/// otherwise ../shared/stock beside the checkout. Returns an empty string if it does not exist.
 QString stockFolder();
 
 /// Returns the names of the unpacked product packs in stockFolder(), such as "wso2das-3.0.0".

@@ -9,7 +9,7 @@ struct ClusterNotes {
     QString pack; ///< The path of the product pack (a zip file).
     QString databaseHost = QStringLiteral("192.0.2.53");
     QString databasePassword = QStringLiteral("My5ql-secret");
-    /// On one line, as WSO2's guide prints its hosts.
+    /// The hosts file entries of the HBase hosts, all on one line as WSO2's guide prints them.
     QString hostsLines = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
                                         "hbase3.example.com 192.0.2.168 hbase2.example.com");
     QStringList addresses = {}; ///< The IP addresses of the nodes.
