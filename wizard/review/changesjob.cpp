@@ -31,7 +31,7 @@ FilePreview filePreview(const FileChange &file, const FileDiff &masked, const Fi
                                 .secret = change.secret,
                                 .before = change.before,
                                 .after = change.after,
-                                .reason = change.reason});
+                                .why = change.reason});
     return preview;
 }
 
