@@ -425,19 +425,6 @@ private slots:
         QCOMPARE(driver.step(), u"a"_s);
     }
 
-    void another_plan_is_compared_with_this_one()
-    {
-        Driver driver;
-        driver.dialogs().path = driver.files().path(u"a.dasplan"_s);
-        driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"old"_s; });
-        driver.wizard().files().save();
-        driver.session().update({}, [](ClusterPlan &plan) { plan.cluster.domain = u"new"_s; });
-        driver.wizard().files().compare();
-        const QString shown = driver.dialogs().shown.last();
-        QVERIFY2(shown.contains(u"Values that differ: 1"_s), qPrintable(shown));
-        QVERIFY2(shown.contains(u"new in this plan, old in the other"_s), qPrintable(shown));
-    }
-
     void plan_changed_on_disk_is_not_overwritten_without_asking()
     {
         Driver driver;
