@@ -8,7 +8,7 @@ namespace das {
 namespace {
 
 /// Returns the value stored under `alias`, including any brackets, or an empty string.
-QString storedText(const SourceText &source, const QString &alias)
+QString storedPasswordEntry(const SourceText &source, const QString &alias)
 {
     QString text;
     for (const Property &entry : propertiesOf(source)) {
@@ -21,7 +21,7 @@ QString storedText(const SourceText &source, const QString &alias)
 /// Fails for a password that ciphertool.sh cannot encrypt. The tool reads only up to the first
 /// closing bracket, and prompts for the password if the brackets are empty
 /// (facts: vault, ciphertool.sh).
-Result<> checkPlainText(const SourceText &source, const EditOp &op)
+Result<> checkPasswordIsEncryptable(const SourceText &source, const EditOp &op)
 {
     if (op.value.isEmpty())
         return fail(Text::tr("enter a password for %1: Secure Vault does not support empty ones")
@@ -40,24 +40,26 @@ Result<QList<TextEdit>> planCipherTextEdit(const SourceText &source, const EditO
 {
     if (isEncrypted(source, op.location))
         return QList<TextEdit>();
-    if (const Result<> valid = checkPlainText(source, op); !valid)
-        return tl::unexpected(valid.error());
-    EditOp bracketed = op;
-    bracketed.value = u'[' + op.value + u']';
-    return planPropertiesEdit(source, bracketed);
+    if (const Result<> passwordCheck = checkPasswordIsEncryptable(source, op); !passwordCheck)
+        return tl::unexpected(passwordCheck.error());
+    EditOp bracketedOp = op;
+    bracketedOp.value = u'[' + op.value + u']';
+    return planPropertiesEdit(source, bracketedOp);
 }
 
 Result<QString> currentCipherText(const SourceText &source, const EditOp &op)
 {
-    const QString text = storedText(source, op.location);
-    const qsizetype open = text.indexOf(u'[');
-    const qsizetype close = text.indexOf(u']', open + 1);
-    return open < 0 || close < 0 ? text : text.sliced(open + 1, close - open - 1);
+    const QString text = storedPasswordEntry(source, op.location);
+    const qsizetype openingBracket = text.indexOf(u'[');
+    const qsizetype closingBracket = text.indexOf(u']', openingBracket + 1);
+    return openingBracket < 0 || closingBracket < 0
+               ? text
+               : text.sliced(openingBracket + 1, closingBracket - openingBracket - 1);
 }
 
 bool isEncrypted(const SourceText &source, const QString &alias)
 {
-    const QString text = storedText(source, alias);
+    const QString text = storedPasswordEntry(source, alias);
     return !text.isEmpty() && !text.contains(u'[');
 }
 

@@ -12,14 +12,15 @@ namespace das {
 
 namespace {
 
-/// The functions that implement one file format. kEditors lists them in the order of DocumentKind.
+/// The functions that implement one file format. kFormatEditors lists them in the order of
+/// DocumentKind.
 struct FormatEditor {
     Result<SourceText> (*decode)(const QByteArray &bytes, const QString &file);
     Result<QList<TextEdit>> (*planEdit)(const SourceText &source, const EditOp &op);
     Result<QString> (*readValue)(const SourceText &source, const EditOp &op);
 };
 
-constexpr std::array kEditors{
+constexpr std::array kFormatEditors{
     FormatEditor{decodeXml, planXmlEdit, currentXmlValue},
     FormatEditor{decodeProperties, planPropertiesEdit, currentPropertiesValue},
     FormatEditor{decodeShell, planShellEdit, currentShellValue},
@@ -28,7 +29,7 @@ constexpr std::array kEditors{
 
 const FormatEditor &editorFor(DocumentKind kind)
 {
-    return kEditors.at(static_cast<std::size_t>(kind));
+    return kFormatEditors.at(static_cast<std::size_t>(kind));
 }
 
 } // namespace

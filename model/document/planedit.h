@@ -43,7 +43,8 @@ inline constexpr QLatin1StringView kHeapOption{"-Xmx"};
 
 /// Describes one change to one file. Plain values are passed unescaped; the editor escapes them.
 struct EditOp {
-    /// The ID of the edit in the product profile.
+    /// The ID of the rule in the product profile (the description of a product's configuration
+    /// files) from which this edit was created.
     QString id;
     EditVerb verb = EditVerb::Set;
     /// The entry to edit: an XML path (see xmlpath.h), a property key, a shell variable or a Java
@@ -51,8 +52,9 @@ struct EditOp {
     QString location;
     /// The new value. For EditVerb::Ensure, this is a well-formed XML fragment.
     QString value;
-    /// The XML path of the sibling after which Ensure and Uncomment insert a missing element. If it
-    /// is empty or matches nothing, the element becomes the last child.
+    /// The XML path of the sibling after which EditVerb::Ensure and EditVerb::Uncomment insert a
+    /// missing element. If the path is empty or matches nothing, the element becomes the last
+    /// child.
     QString insertAfter;
     /// The XML fragments of the child elements, for EditVerb::SetChildren.
     QStringList items;
@@ -60,8 +62,8 @@ struct EditOp {
     bool secret = false;
     /// If true, EditVerb::Ensure only inserts a missing element and never changes an existing one.
     bool keepsExisting = false;
-    /// The value that the product uses if the file has none. An edit that sets this value is
-    /// skipped while the entry is missing or empty.
+    /// The value that the product uses if the file has none. If `value` equals this default and the
+    /// entry is missing or empty, the file is left unchanged.
     std::optional<QString> defaultValue;
     /// The untranslated explanation that the user sees next to the change.
     QString reason;
@@ -69,7 +71,8 @@ struct EditOp {
     bool operator==(const EditOp &) const = default;
 };
 
-/// The size limit for an editable file, in bytes. The products' files are about 20 times smaller.
+/// The size limit for an editable file, in bytes. The configuration files of the WSO2 products are
+/// about 20 times smaller.
 inline constexpr qsizetype kMaxDocumentLength = qsizetype(1024) * 1024;
 
 /// Decodes the contents of a file. `file` is the name used in error messages.

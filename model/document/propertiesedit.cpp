@@ -219,7 +219,7 @@ QList<Property> propertiesWithKey(const QList<Property> &properties, const QStri
 }
 
 /// Returns the key-value separator of the file's last property, or "=" if there is none.
-QString usualSeparator(const QList<Property> &properties)
+QString lastUsedSeparator(const QList<Property> &properties)
 {
     return properties.isEmpty() || properties.last().separator.isEmpty()
                ? u"="_s
@@ -251,11 +251,13 @@ Result<QList<TextEdit>> setExistingKey(const SourceText &source, const QList<Pro
                                  escapedValue(op.value, separator)}};
 }
 
-/// Returns the commented-out assignments to `key`. A comment whose value contains whitespace is
-/// treated as prose and ignored. In each result, `begin` to `valueSpan.end` covers the whole line.
+/// Returns the commented-out assignments to `key`, such as "#key=value". A comment with whitespace
+/// in the value is treated as prose and ignored.
+///
+/// In each result, the range from `begin` to `valueSpan.end` covers the whole comment line.
 QList<Property> commentedOutProperties(QStringView text, const QString &key)
 {
-    QList<Property> commentedOut;
+    QList<Property> commentedProperties;
     LineReader reader(text);
     while (!reader.atEnd())
         reader.next();
@@ -269,10 +271,10 @@ QList<Property> commentedOutProperties(QStringView text, const QString &key)
         const QStringView value = content.sliced(property.valueSpan.begin);
         if (property.key == key && !property.separator.isEmpty() &&
             std::none_of(value.cbegin(), value.cend(), isSpace))
-            commentedOut.append(
+            commentedProperties.append(
                 {key, property.value, property.separator, span.begin, {span.end, span.end}});
     }
-    return commentedOut;
+    return commentedProperties;
 }
 
 /// Returns true if the text ends with a backslash that would join an appended line to the last one.
@@ -280,10 +282,10 @@ bool endsWithContinuation(QStringView text)
 {
     qsizetype end = text.size();
     end -= text.endsWith("\r\n"_L1) ? 2 : end > 0 && isLineEnd(text.back()) ? 1 : 0;
-    qsizetype backslashes = 0;
-    while (backslashes < end && text[end - 1 - backslashes] == u'\\')
-        ++backslashes;
-    return backslashes % 2 == 1;
+    qsizetype backslashCount = 0;
+    while (backslashCount < end && text[end - 1 - backslashCount] == u'\\')
+        ++backslashCount;
+    return backslashCount % 2 == 1;
 }
 
 TextEdit appendLineEdit(const SourceText &source, const QString &line)
@@ -299,16 +301,16 @@ TextEdit appendLineEdit(const SourceText &source, const QString &line)
 Result<QList<TextEdit>> uncommentProperty(const SourceText &source,
                                           const QList<Property> &properties, const EditOp &op)
 {
-    const QList<Property> commentedOut = commentedOutProperties(source.text(), op.location);
-    if (commentedOut.size() > 1)
-        return duplicateKeyError(source, commentedOut);
-    const QString separator =
-        commentedOut.isEmpty() ? usualSeparator(properties) : commentedOut.first().separator;
+    const QList<Property> commentedProperties = commentedOutProperties(source.text(), op.location);
+    if (commentedProperties.size() > 1)
+        return duplicateKeyError(source, commentedProperties);
+    const QString separator = commentedProperties.isEmpty() ? lastUsedSeparator(properties)
+                                                            : commentedProperties.first().separator;
     const QString line = escapedKey(op.location) + separator + escapedValue(op.value, separator);
-    if (commentedOut.isEmpty())
+    if (commentedProperties.isEmpty())
         return QList<TextEdit>{appendLineEdit(source, line)};
     return QList<TextEdit>{
-        {{commentedOut.first().begin, commentedOut.first().valueSpan.end}, line}};
+        {{commentedProperties.first().begin, commentedProperties.first().valueSpan.end}, line}};
 }
 
 } // namespace

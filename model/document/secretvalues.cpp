@@ -9,8 +9,8 @@ namespace das {
 
 namespace {
 
-/// A regular expression for the endings of secret names in the products' files. It covers
-/// passwords, Amazon and Hadoop keys, the Hazelcast licence key and the OpenID key.
+/// A regular expression that matches the end of a setting's name if the setting holds a secret: a
+/// password, an Amazon or Hadoop key, the Hazelcast licence key or the OpenID key.
 const QString kSecretNamePattern =
     u"(?:(?<!salted)password|passwd|passphrase|pass|pwd|secret|token|credentials?|"
     "(?:secret|secret[._-]?access|api|license|associationserver)[._-]?key)"_s;
@@ -23,15 +23,15 @@ const QStringList kDefaultPasswords{u"admin"_s,  u"wso2carbon"_s, u"password"_s,
 /// the regular expressions.
 bool mayHoldSecret(QStringView text)
 {
-    constexpr auto packTrigram = [](std::string_view part) {
+    constexpr auto trigramCode = [](std::string_view part) {
         return quint32(part[0] << 16 | part[1] << 8 | part[2]);
     };
     quint32 trigram = 0; // The last three characters, in lower case.
     for (const QChar c : text) {
         trigram = (trigram << 8 | (c.cell() | 0x20)) & 0xffffff;
-        if (trigram == packTrigram("pas") || trigram == packTrigram("pwd") ||
-            trigram == packTrigram("sec") || trigram == packTrigram("tok") ||
-            trigram == packTrigram("key") || trigram == packTrigram("cre"))
+        if (trigram == trigramCode("pas") || trigram == trigramCode("pwd") ||
+            trigram == trigramCode("sec") || trigram == trigramCode("tok") ||
+            trigram == trigramCode("key") || trigram == trigramCode("cre"))
             return true;
     }
     return text.contains(u'@') || text.contains("=["_L1);
@@ -83,13 +83,13 @@ QStringList secretPatternTexts()
 const QList<QRegularExpression> &secretPatterns()
 {
     static const QList<QRegularExpression> patterns = [] {
-        QList<QRegularExpression> compiled;
+        QList<QRegularExpression> compiledPatterns;
         for (const QString &patternText : secretPatternTexts())
-            compiled.append(QRegularExpression(patternText,
-                                               QRegularExpression::CaseInsensitiveOption |
-                                                   QRegularExpression::MultilineOption |
-                                                   QRegularExpression::DotMatchesEverythingOption));
-        return compiled;
+            compiledPatterns.append(QRegularExpression(
+                patternText, QRegularExpression::CaseInsensitiveOption |
+                                 QRegularExpression::MultilineOption |
+                                 QRegularExpression::DotMatchesEverythingOption));
+        return compiledPatterns;
     }();
     return patterns;
 }
@@ -100,37 +100,38 @@ QString withPasswordsMasked(const QString &text)
 {
     if (!mayHoldSecret(text))
         return text;
-    QString masked = text;
+    QString maskedText = text;
     for (const QRegularExpression &pattern : secretPatterns()) {
         QString result;
         qsizetype copiedUpTo = 0;
-        for (const QRegularExpressionMatch &match : pattern.globalMatch(masked)) {
+        for (const QRegularExpressionMatch &match : pattern.globalMatch(maskedText)) {
             const qsizetype lineBreakCount = match.capturedView(u"value").count(u'\n');
             result +=
-                QStringView(masked).mid(copiedUpTo, match.capturedStart(u"value") - copiedUpTo);
+                QStringView(maskedText).mid(copiedUpTo, match.capturedStart(u"value") - copiedUpTo);
             result += kMaskedPassword + QString(lineBreakCount, u'\n');
             copiedUpTo = match.capturedEnd(u"value");
         }
-        masked = result + masked.mid(copiedUpTo);
+        maskedText = result + maskedText.mid(copiedUpTo);
     }
-    return masked;
+    return maskedText;
 }
 
 QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 {
-    // The range may begin inside a password, so masking starts at the preceding tag. For a CDATA
-    // section, that is the tag of the enclosing element.
+    // The range may begin inside a multi-line password, which can only be recognized by its XML
+    // start tag. Masking therefore starts at the preceding tag; CDATA openers do not count as tags.
     qsizetype tagOffset = begin;
     do
         tagOffset = tagOffset > 0 ? text.lastIndexOf(u'<', tagOffset - 1) : -1;
     while (tagOffset > 0 && text.sliced(tagOffset).startsWith("<![CDATA["_L1));
     const qsizetype maskBegin = tagOffset < 0 ? begin : tagOffset;
-    const QString masked = withPasswordsMasked(text.sliced(maskBegin, end - maskBegin).toString());
+    const QString maskedText =
+        withPasswordsMasked(text.sliced(maskBegin, end - maskBegin).toString());
     qsizetype rangeOffset = 0;
     for (auto lineBreakCount = text.sliced(maskBegin, begin - maskBegin).count(u'\n');
          lineBreakCount > 0; --lineBreakCount)
-        rangeOffset = masked.indexOf(u'\n', rangeOffset) + 1;
-    return masked.sliced(rangeOffset);
+        rangeOffset = maskedText.indexOf(u'\n', rangeOffset) + 1;
+    return maskedText.sliced(rangeOffset);
 }
 
 bool isSecretName(const QString &name)

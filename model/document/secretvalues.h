@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Detects and masks passwords in configuration text. model/change and the review page use it to
-/// keep passwords out of diffs, and model/work uses it to keep them out of stored snapshots.
+/// Detects and masks passwords in configuration text. model/change uses these functions to keep
+/// passwords out of diffs and to find the files that contain passwords.
 #include "support/literals.h"
 
 #include <QString>

@@ -14,15 +14,16 @@ namespace das {
 
 namespace {
 
-/// The main class of the server. The command in the start script that names this class is the java
-/// command (facts: launcher, flags).
+/// The Java main class of the WSO2 server. The java command in the start script is recognized by
+/// this class name (facts: launcher, flags).
 constexpr auto kMainClass = "org.wso2.carbon.bootstrap.Bootstrap"_L1;
 
 /// The position and the current value of a variable or Java option in a script.
 struct ShellSetting {
     TextSpan valueSpan;
     ShellWord value;
-    /// True if `valueSpan` also covers the option's name, so the whole word must be replaced.
+    /// True if `valueSpan` covers the whole shell word, as in the quoted "-Dname=value". A
+    /// replacement must then include the option's name.
     bool isWholeWord = false;
 };
 
@@ -50,8 +51,8 @@ bool isContinuation(QStringView text, qsizetype begin)
 
 /// Parses the line at `begin` as an assignment to the variable `name`. Returns nullopt unless the
 /// line consists of that assignment and an optional comment.
-std::optional<ShellSetting> assignmentAt(QStringView text, qsizetype begin, QStringView name,
-                                         bool allowsExportPrefix)
+std::optional<ShellSetting> parseAssignmentAt(QStringView text, qsizetype begin, QStringView name,
+                                              bool allowsExportPrefix)
 {
     qsizetype offset = begin;
     if (allowsExportPrefix && text.sliced(offset).startsWith("export "_L1))
@@ -83,7 +84,7 @@ Result<std::optional<ShellSetting>> findVariable(const SourceText &source, const
     QList<ShellSetting> candidates;
     QList<qsizetype> offsets;
     for (qsizetype begin = 0; begin < text.size(); begin = nextLine(text, begin)) {
-        if (const auto setting = assignmentAt(text, begin, name, allowsExportPrefix)) {
+        if (const auto setting = parseAssignmentAt(text, begin, name, allowsExportPrefix)) {
             candidates.append(*setting);
             offsets.append(begin);
         }
@@ -93,7 +94,7 @@ Result<std::optional<ShellSetting>> findVariable(const SourceText &source, const
     return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
 }
 
-/// The words of the java command up to the main class.
+/// The command that starts the server in a start script: java, its options and the main class.
 struct JavaCommand {
     QList<ShellWord> options;
     ShellWord mainClass;
@@ -101,7 +102,7 @@ struct JavaCommand {
 
 /// Parses the command at `begin`, including its continuation lines. Returns nullopt if it is not
 /// the java command or cannot be parsed.
-std::optional<JavaCommand> javaCommandAt(QStringView text, qsizetype begin)
+std::optional<JavaCommand> parseJavaCommandAt(QStringView text, qsizetype begin)
 {
     JavaCommand command;
     for (qsizetype offset = begin; offset < text.size();) {
@@ -137,7 +138,7 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
             end = nextLine(text, end);
         const QStringView lines = text.sliced(begin, end - begin);
         if (!lines.trimmed().startsWith(u'#') && lines.contains(kMainClass)) {
-            if (const auto command = javaCommandAt(text.first(end), begin)) {
+            if (const auto command = parseJavaCommandAt(text.first(end), begin)) {
                 commands.append(*command);
                 offsets.append(command->mainClass.span.begin);
             }
@@ -153,7 +154,7 @@ Result<JavaCommand> findJavaCommand(const SourceText &source)
 }
 
 /// Locates the value within a shell word of the form `-Dname=value`.
-ShellSetting optionSetting(QStringView text, const ShellWord &word, const QString &name)
+ShellSetting parseJavaOption(QStringView text, const ShellWord &word, const QString &name)
 {
     const QString prefix = name + u'=';
     ShellSetting setting{word.span, word, true};
@@ -165,15 +166,15 @@ ShellSetting optionSetting(QStringView text, const ShellWord &word, const QStrin
     return setting;
 }
 
-Result<std::optional<ShellSetting>> findOption(const SourceText &source, const JavaCommand &command,
-                                               const QString &name)
+Result<std::optional<ShellSetting>> findJavaOption(const SourceText &source,
+                                                   const JavaCommand &command, const QString &name)
 {
     QList<ShellSetting> candidates;
     QList<qsizetype> offsets;
     for (const ShellWord &word : command.options) {
         if (word.text != name && !word.text.startsWith(name + u'='))
             continue;
-        candidates.append(optionSetting(source.text(), word, name));
+        candidates.append(parseJavaOption(source.text(), word, name));
         offsets.append(word.span.begin);
     }
     if (candidates.size() > 1)
@@ -202,9 +203,11 @@ TextEdit insertOptionEdit(const SourceText &source, const JavaCommand &command,
             (indentation.isEmpty() ? u"    "_s : indentation.toString()) + option + u" \\\n"_s};
 }
 
-/// Returns the span of the size that follows `option` (-Xmx or -Xms). The last occurrence counts,
-/// either in the java command or in a variable that it expands (facts: launcher, heap size).
-/// Returns nullopt if the option is missing or its value cannot be determined without a shell.
+/// Finds the heap size after `option` (-Xmx or -Xms) in the start script, such as "1024m" in
+/// "-Xmx1024m". Returns nullopt if the option is missing or only a shell could determine its value.
+///
+/// The option may be in the java command or in a variable that the command uses. The last
+/// occurrence counts (facts: launcher, heap size).
 std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCommand &command,
                                          const QString &option)
 {
@@ -217,7 +220,8 @@ std::optional<TextSpan> findHeapSizeSpan(const SourceText &source, const JavaCom
         if (wordText.contains(option))
             candidates = {word.span.begin + wordText.indexOf(option) + option.size()};
         const QString name = variable.match(wordText).captured(1);
-        if (name.isEmpty() || wordText.startsWith(u'-')) // The variable is part of another option.
+        // Skip words without a variable, and options such as -Dname=$VALUE.
+        if (name.isEmpty() || wordText.startsWith(u'-'))
             continue;
         const QRegularExpression assignmentPattern(
             uR"(^[ \t]*(export +)?%1=[^#\n]*%2)"_s.arg(name, option),
@@ -240,7 +244,7 @@ QString textAt(const SourceText &source, const std::optional<TextSpan> &span)
 
 /// Returns the edit that sets the maximum heap size. If the existing -Xmx value cannot be replaced,
 /// a second option is appended, because Java uses the last one.
-Result<QList<TextEdit>> planHeapSize(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp &op)
 {
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
@@ -265,10 +269,10 @@ Result<QList<TextEdit>> planHeapSize(const SourceText &source, const EditOp &op)
                                  : insertOptionEdit(source, *command, op.location + op.value)};
 }
 
-Result<QList<TextEdit>> planJavaOption(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditOp &op)
 {
     if (op.location == kHeapOption)
-        return planHeapSize(source, op);
+        return planHeapSizeEdit(source, op);
     static const QRegularExpression option(u"\\A-D[A-Za-z0-9_.-]+\\z"_s);
     if (!option.match(op.location).hasMatch())
         return fail(Text::tr("%1 is not a valid Java option; use the form -Dname").arg(op.location),
@@ -276,7 +280,7 @@ Result<QList<TextEdit>> planJavaOption(const SourceText &source, const EditOp &o
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
         return tl::unexpected(command.error());
-    const auto setting = findOption(source, *command, op.location);
+    const auto setting = findJavaOption(source, *command, op.location);
     if (!setting)
         return tl::unexpected(setting.error());
     const QString wordText = op.location + u'=' + quotedWhereNeeded(op.value);
@@ -289,7 +293,7 @@ Result<QList<TextEdit>> planJavaOption(const SourceText &source, const EditOp &o
         {existing.valueSpan, existing.isWholeWord ? wordText : quotedWhereNeeded(op.value)}};
 }
 
-Result<QList<TextEdit>> planVariable(const SourceText &source, const EditOp &op)
+Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp &op)
 {
     const auto setting = findVariable(source, op.location);
     if (!setting)
@@ -306,9 +310,9 @@ Result<QList<TextEdit>> planUnverifiedEdit(const SourceText &source, const EditO
 {
     switch (op.verb) {
     case EditVerb::Set:
-        return planVariable(source, op);
+        return planVariableEdit(source, op);
     case EditVerb::JavaOption:
-        return planJavaOption(source, op);
+        return planJavaOptionEdit(source, op);
     case EditVerb::Uncomment:
     case EditVerb::Ensure:
     case EditVerb::SetChildren:
@@ -317,15 +321,16 @@ Result<QList<TextEdit>> planUnverifiedEdit(const SourceText &source, const EditO
     return fail(Text::tr("a shell script supports only variables and Java options"), source.file());
 }
 
-/// Returns `edits` if applying them really sets the requested value, and fails otherwise. The
-/// script is not fully parsed, so a quote opened on another line can change the meaning of a line.
+/// Returns `edits` if applying them really sets the requested value, and fails otherwise. This
+/// check is needed because scripts are read line by line, which misses quotes that span several
+/// lines.
 Result<QList<TextEdit>> verifyEdits(const SourceText &source, const EditOp &op,
                                     const QList<TextEdit> &edits)
 {
-    const Result<SourceText> edited = source.withEdits(edits);
-    if (!edited)
-        return tl::unexpected(edited.error());
-    const Result<QList<TextEdit>> remainingEdits = planUnverifiedEdit(*edited, op);
+    const Result<SourceText> editedScript = source.withEdits(edits);
+    if (!editedScript)
+        return tl::unexpected(editedScript.error());
+    const Result<QList<TextEdit>> remainingEdits = planUnverifiedEdit(*editedScript, op);
     if (remainingEdits && remainingEdits->isEmpty())
         return edits;
     return fail(Text::tr("the quotes around %1 do not match").arg(op.location), source.file(),
@@ -360,7 +365,7 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
         return tl::unexpected(command.error());
     if (op.location == kHeapOption)
         return textAt(source, findHeapSizeSpan(source, *command, op.location));
-    return findOption(source, *command, op.location).map(valueOf);
+    return findJavaOption(source, *command, op.location).map(valueOf);
 }
 
 } // namespace das

@@ -6,8 +6,8 @@ namespace das {
 
 namespace {
 
-/// Parses one shell word. Each `take` function that returns bool fails on an unclosed quote or
-/// bracket.
+/// Parses one shell word. The member functions that return bool, such as takeSingleQuoted(), return
+/// false if a quote or bracket is not closed.
 class WordReader {
 public:
     WordReader(QStringView text, qsizetype offset) : m_text(text), m_position(offset) {}
@@ -20,7 +20,7 @@ public:
         word.span.end = m_position;
         while (isClosed && m_position < m_text.size() && !endsWord(m_text[m_position])) {
             const bool isLineContinuation = m_text.sliced(m_position).startsWith("\\\n"_L1);
-            isClosed = takePart(word);
+            isClosed = takeWordSegment(word);
             if (!isLineContinuation)
                 word.span.end = m_position;
         }
@@ -36,7 +36,7 @@ private:
                c == u'<' || c == u'>' || c == u'(' || c == u')';
     }
 
-    bool takePart(ShellWord &word)
+    bool takeWordSegment(ShellWord &word)
     {
         switch (m_text[m_position].unicode()) {
         case u'\'':
@@ -103,7 +103,7 @@ private:
         if (m_text[m_position] == u'`')
             m_position = m_text.indexOf(u'`', m_position + 1);
         else if (next == u'(' || next == u'{')
-            m_position = closingBracket(m_position + 1);
+            m_position = findClosingBracket(m_position + 1);
         if (m_position < 0)
             return false;
         ++m_position;
@@ -112,12 +112,12 @@ private:
         return true;
     }
 
-    qsizetype closingBracket(qsizetype opening) const
+    qsizetype findClosingBracket(qsizetype openingOffset) const
     {
-        const QChar open = m_text[opening];
+        const QChar open = m_text[openingOffset];
         const QChar close = open == u'(' ? u')' : u'}';
         int depth = 0;
-        for (qsizetype i = opening; i < m_text.size(); ++i) {
+        for (qsizetype i = openingOffset; i < m_text.size(); ++i) {
             depth += m_text[i] == open ? 1 : m_text[i] == close ? -1 : 0;
             if (depth == 0)
                 return i;

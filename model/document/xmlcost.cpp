@@ -10,8 +10,8 @@ namespace {
 
 constexpr int kMaxAttributes = 1000;
 
-/// Scans the markup for unsupported constructs. Every `<` outside markup is escaped in XML, so the
-/// scanner can jump from one `<` to the next.
+/// Scans XML text for internal DTD subsets and tags with too many attributes. Element text cannot
+/// contain a raw `<`, so the scanner jumps from one `<` to the next.
 class XmlLimitChecker {
 public:
     explicit XmlLimitChecker(const SourceText &source) : m_source(source), m_text(source.text()) {}
@@ -93,7 +93,7 @@ private:
 
 } // namespace
 
-Result<> checkXmlCost(const SourceText &source)
+Result<> checkXmlLimits(const SourceText &source)
 {
     return XmlLimitChecker(source).run();
 }

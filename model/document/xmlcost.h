@@ -9,6 +9,6 @@ namespace das {
 ///
 /// Fails if the document has an internal DTD subset or a tag with more than 1000 attributes. It
 /// does not check that the XML is well-formed; the parser does that afterwards.
-Result<> checkXmlCost(const SourceText &source);
+Result<> checkXmlLimits(const SourceText &source);
 
 } // namespace das

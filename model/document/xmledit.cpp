@@ -65,7 +65,7 @@ Result<QList<TextEdit>> setValueAtPath(const XmlFile &file, const XmlPath &path,
 
 /// Returns the ID of the element at `op.insertAfter`, or -1 if that path is empty or matches
 /// nothing. Fails if the path is invalid, is ambiguous or does not name a child of `parent`.
-Result<int> siblingToFollow(const XmlFile &file, int parent, const EditOp &op)
+Result<int> findPrecedingSibling(const XmlFile &file, int parent, const EditOp &op)
 {
     if (op.insertAfter.isEmpty())
         return -1;
@@ -88,8 +88,8 @@ tl::unexpected<Error> pathMismatchError(const XmlFile &file, const XmlPath &path
 }
 
 /// Returns the edit that inserts `fragment` as the missing element at `path`.
-Result<QList<TextEdit>> insertMissing(const XmlFile &file, const XmlPath &path,
-                                      const XmlFile &fragment, const EditOp &op)
+Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath &path,
+                                             const XmlFile &fragment, const EditOp &op)
 {
     if (path.steps.size() < 2)
         return missingElementError(file, path);
@@ -98,7 +98,7 @@ Result<QList<TextEdit>> insertMissing(const XmlFile &file, const XmlPath &path,
     const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
         return tl::unexpected(parent.error());
-    const Result<int> previousSibling = siblingToFollow(file, *parent, op);
+    const Result<int> previousSibling = findPrecedingSibling(file, *parent, op);
     if (!previousSibling)
         return tl::unexpected(previousSibling.error());
     const Result<TextEdit> edit = insertElements(file, *parent, *previousSibling, {{fragment, 0}});
@@ -127,8 +127,8 @@ QString indented(const QString &lines)
     return indentStep + QString(lines).replace(u'\n', u'\n' + indentStep);
 }
 
-/// Returns the markup of a new element that matches `step`. `content` is either escaped text or
-/// markup, which is placed on separate lines.
+/// Returns the markup of a new element that matches one step of an XML path, such as `b[@n='v']`.
+/// `content` is either escaped text, or child markup that is placed on separate lines.
 QString markupForStep(const XmlStep &step, const QString &content)
 {
     QString tag = step.name;
@@ -148,7 +148,8 @@ QString markupForStep(const XmlStep &step, const QString &content)
 }
 
 /// Returns the edit that adds the missing elements of `path`. The innermost one gets `content`.
-Result<QList<TextEdit>> insertPath(const XmlFile &file, const XmlPath &path, QString content)
+Result<QList<TextEdit>> insertMissingPathElements(const XmlFile &file, const XmlPath &path,
+                                                  QString content)
 {
     qsizetype existingStepCount = path.steps.size() - 1;
     while (existingStepCount > 0 &&
@@ -171,7 +172,7 @@ Result<QList<TextEdit>> insertPath(const XmlFile &file, const XmlPath &path, QSt
 }
 
 /// Returns a copy of `fragment` whose root element has the text `value`.
-Result<XmlFile> withText(const XmlFile &fragment, const QString &value, const XmlFile &target)
+Result<XmlFile> withRootText(const XmlFile &fragment, const QString &value, const XmlFile &target)
 {
     const Result<QList<TextEdit>> edits = setElementText(fragment, 0, value, target.source);
     if (!edits)
@@ -191,15 +192,16 @@ struct CommentedOutElement {
 QList<CommentedOutElement> findCommentedOutElements(const XmlFile &file, int parent,
                                                     const XmlStep &step)
 {
-    QList<CommentedOutElement> commentedOut;
-    for (const XmlMark &mark : file.index.marks()) {
+    QList<CommentedOutElement> commentedElements;
+    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
         if (!mark.isComment || mark.parent != parent)
             continue;
         const Result<XmlFile> fragment = parseCommentedOutElement(file, mark.span);
-        if (fragment && fragment->index.marks().isEmpty() && fragment->index.matchesStep(0, step))
-            commentedOut.append({mark.span, *fragment});
+        if (fragment && fragment->index.commentsAndInstructions().isEmpty() &&
+            fragment->index.matchesStep(0, step))
+            commentedElements.append({mark.span, *fragment});
     }
-    return commentedOut;
+    return commentedElements;
 }
 
 Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &path, const EditOp &op)
@@ -209,32 +211,32 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
     if (path.steps.size() < 2)
         return missingElementError(file, path);
     if (file.index.find(path.parent()).isEmpty())
-        return insertPath(file, path, escapedForXml(op.value));
+        return insertMissingPathElements(file, path, escapedForXml(op.value));
     const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
         return tl::unexpected(parent.error());
-    const QList<CommentedOutElement> commentedOut =
+    const QList<CommentedOutElement> commentedElements =
         findCommentedOutElements(file, *parent, path.steps.last());
-    if (commentedOut.size() > 1) {
+    if (commentedElements.size() > 1) {
         QList<qsizetype> offsets;
-        for (const CommentedOutElement &candidate : commentedOut)
+        for (const CommentedOutElement &candidate : commentedElements)
             offsets.append(candidate.comment.begin);
         return ambiguousPathError(file, path, offsets);
     }
-    const Result<XmlFile> uncommented =
-        commentedOut.isEmpty()
+    const Result<XmlFile> uncommentedFragment =
+        commentedElements.isEmpty()
             ? parseFragment(markupForStep(path.steps.last(), {}), file.source.file())
-            : Result<XmlFile>(commentedOut.first().fragment);
-    if (!uncommented)
-        return tl::unexpected(uncommented.error());
-    const Result<XmlFile> fragment = withText(*uncommented, op.value, file);
+            : Result<XmlFile>(commentedElements.first().fragment);
+    if (!uncommentedFragment)
+        return tl::unexpected(uncommentedFragment.error());
+    const Result<XmlFile> fragment = withRootText(*uncommentedFragment, op.value, file);
     if (!fragment)
         return tl::unexpected(fragment.error());
     if (!fragment->index.matchesStep(0, path.steps.last()))
         return pathMismatchError(file, path);
-    if (commentedOut.isEmpty())
-        return insertMissing(file, path, *fragment, op);
-    return QList<TextEdit>{{commentedOut.first().comment, fragment->markup(0).toString()}};
+    if (commentedElements.isEmpty())
+        return insertMissingElement(file, path, *fragment, op);
+    return QList<TextEdit>{{commentedElements.first().comment, fragment->markup(0).toString()}};
 }
 
 Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, const EditOp &op)
@@ -245,7 +247,7 @@ Result<QList<TextEdit>> ensureElement(const XmlFile &file, const XmlPath &path, 
     if (!fragment->index.matchesStep(0, path.steps.last()))
         return pathMismatchError(file, path);
     if (file.index.find(path).isEmpty())
-        return insertMissing(file, path, *fragment, op);
+        return insertMissingElement(file, path, *fragment, op);
     const Result<int> element = findUniqueElement(file, path);
     if (!element)
         return tl::unexpected(element.error());
@@ -260,7 +262,7 @@ Result<QList<TextEdit>> setChildren(const XmlFile &file, const XmlPath &path, co
         QStringList items;
         for (const QString &item : op.items)
             items.append(item.trimmed());
-        return insertPath(file, path, items.join(u'\n'));
+        return insertMissingPathElements(file, path, items.join(u'\n'));
     }
     const Result<int> parent = findUniqueElement(file, path);
     if (!parent)
@@ -268,7 +270,7 @@ Result<QList<TextEdit>> setChildren(const XmlFile &file, const XmlPath &path, co
     return reconcileChildren(file, *parent, op.items);
 }
 
-Result<XmlPath> elementPath(const SourceText &source, const EditOp &op)
+Result<XmlPath> parseEditLocation(const SourceText &source, const EditOp &op)
 {
     Result<XmlPath> path = parseXmlPath(op.location);
     if (!path)
@@ -305,7 +307,7 @@ Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
 
 Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
 {
-    const Result<XmlPath> path = elementPath(source, op);
+    const Result<XmlPath> path = parseEditLocation(source, op);
     if (!path)
         return tl::unexpected(path.error());
     Result<XmlIndex> index = XmlIndex::build(source);
@@ -329,7 +331,7 @@ Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
 
 Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
 {
-    const Result<XmlPath> path = elementPath(source, op);
+    const Result<XmlPath> path = parseEditLocation(source, op);
     if (!path)
         return tl::unexpected(path.error());
     Result<XmlIndex> index = XmlIndex::build(source);

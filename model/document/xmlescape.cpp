@@ -23,11 +23,11 @@ bool isXmlCharacter(char32_t c)
            (c >= 0xE000 && c <= 0xFFFD) || (c >= 0x10000 && c <= 0x10FFFF);
 }
 
-Result<> checkCharacters(const SourceText &target, QStringView value)
+Result<> checkXmlCharacters(const SourceText &target, QStringView value)
 {
     const QList<uint> codePoints = value.toUcs4();
     for (const uint c : codePoints) {
-        // toUcs4() turns lone surrogates into U+FFFD.
+        // Reject lone surrogates too. They appear here as U+FFFD, because toUcs4() replaces them.
         if (!isXmlCharacter(c) || (c == QChar::ReplacementCharacter && !value.isValidUtf16()))
             return fail(Text::tr("the new value contains a character that XML does not support"),
                         target.file());
@@ -35,8 +35,9 @@ Result<> checkCharacters(const SourceText &target, QStringView value)
     return {};
 }
 
-/// Returns true if every character that the target's encoding lacks is in element text or in an
-/// attribute value, where a character reference can replace it.
+/// Returns true if `markup` can be written to the file `target`. Characters that the file's
+/// encoding lacks must be in element text or attribute values, where references such as `&#233;`
+/// are allowed.
 bool canUseCharacterReferences(const SourceText &target, const QString &markup)
 {
     static const QRegularExpression markupPattern(
@@ -76,8 +77,8 @@ QString withCharacterReferences(const SourceText &target, const QString &text)
 
 Result<QString> escapedXmlText(const SourceText &target, QStringView value)
 {
-    if (const Result<> checked = checkCharacters(target, value); !checked)
-        return tl::unexpected(checked.error());
+    if (const Result<> characterCheck = checkXmlCharacters(target, value); !characterCheck)
+        return tl::unexpected(characterCheck.error());
     QString text = value.toString();
     text.replace(u'&', "&amp;"_L1)
         .replace(u'<', "&lt;"_L1)
@@ -89,8 +90,8 @@ Result<QString> escapedXmlText(const SourceText &target, QStringView value)
 
 Result<QString> escapedXmlAttribute(const SourceText &target, QStringView value, QChar quote)
 {
-    if (const Result<> checked = checkCharacters(target, value); !checked)
-        return tl::unexpected(checked.error());
+    if (const Result<> characterCheck = checkXmlCharacters(target, value); !characterCheck)
+        return tl::unexpected(characterCheck.error());
     QString text = value.toString();
     text.replace(u'&', "&amp;"_L1)
         .replace(u'<', "&lt;"_L1)
@@ -114,10 +115,10 @@ Result<QString> encodableMarkup(const SourceText &target, const QString &markup)
 
 QString escapedForXml(const QString &value)
 {
-    const auto isSpecial = [](QChar c) {
+    const auto needsEscaping = [](QChar c) {
         return c < u' ' || c == u'&' || c == u'<' || c == u'"' || c == u']';
     };
-    if (std::ranges::none_of(value, isSpecial)) // Most values need no escaping.
+    if (std::ranges::none_of(value, needsEscaping)) // Most values need no escaping.
         return value;
     QString text = value;
     return text.replace(u'&', "&amp;"_L1)

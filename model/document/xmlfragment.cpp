@@ -24,35 +24,39 @@ bool hasOwnLine(const XmlFile &file, int element)
     return startsLine(file.source.text(), file.index.element(element).startTag.begin);
 }
 
-/// Returns the indentation that the line at `offset` has in addition to `outer`. The result is
-/// empty if `offset` does not start the line or the line does not begin with `outer`.
-QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outer)
+/// Returns the extra indentation of the line at `offset` relative to the indentation `outer`. For
+/// example, a line with six spaces and an `outer` of four spaces give two spaces.
+///
+/// The result is empty if other text precedes `offset` on the line, or if the line does not begin
+/// with `outer`.
+QString indentStepAt(const XmlFile &file, qsizetype offset, const QString &outerIndent)
 {
-    const QStringView inner = indentationAt(file.source.text(), offset);
-    return startsLine(file.source.text(), offset) && inner.startsWith(outer)
-               ? inner.sliced(outer.size()).toString()
+    const QStringView innerIndent = indentationAt(file.source.text(), offset);
+    return startsLine(file.source.text(), offset) && innerIndent.startsWith(outerIndent)
+               ? innerIndent.sliced(outerIndent.size()).toString()
                : QString();
 }
 
-/// Returns the indentation step that the children or comments inside `parent` use, or an empty
-/// string if none of them is indented.
+/// Returns the whitespace by which child elements or comments are indented relative to `parent`, or
+/// an empty string if none of them is indented.
 QString indentStepInside(const XmlFile &file, int parent)
 {
-    const QString outer = lineIndentation(file, parent);
+    const QString outerIndent = lineIndentation(file, parent);
     QString step;
     for (const int child : file.index.element(parent).children) {
-        step = indentStepAt(file, file.index.element(child).startTag.begin, outer);
+        step = indentStepAt(file, file.index.element(child).startTag.begin, outerIndent);
         if (!step.isEmpty())
             return step;
     }
-    for (const XmlMark &mark : file.index.marks()) {
+    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
         if (mark.parent == parent && step.isEmpty())
-            step = indentStepAt(file, mark.span.begin, outer);
+            step = indentStepAt(file, mark.span.begin, outerIndent);
     }
     return step;
 }
 
-/// Returns the indentation step used inside `element` or, failing that, in its nearest ancestor.
+/// Returns the whitespace that one nesting level adds inside `element`. If the element has no
+/// indented content, its nearest ancestor with such content is used.
 QString nearestIndentStep(const XmlFile &file, int element)
 {
     for (int id = element; id >= 0; id = file.index.element(id).parent) {
@@ -75,9 +79,10 @@ Indentation childIndentation(const XmlFile &file, int parent, int previousSiblin
     return {lineIndentation(file, parent) + step, step};
 }
 
-/// Returns the column to which the lines of a fragment's element are relative. The end tag's column
-/// is preferred, because the start tag often follows other text on its line.
-qsizetype baseColumn(const XmlFile &fragment, int element)
+/// Returns the indentation width of an XML element in a fragment, which is subtracted from its
+/// lines when they are reindented. The end tag is measured if it starts a line, otherwise the start
+/// tag.
+qsizetype baseIndentWidth(const XmlFile &fragment, int element)
 {
     const QStringView text = fragment.source.text();
     const XmlElement &root = fragment.index.element(element);
@@ -87,10 +92,10 @@ qsizetype baseColumn(const XmlFile &fragment, int element)
 
 /// Returns true if the line at `offset` is inside an attribute value or the text of a leaf element.
 /// Such a line must not be reindented.
-bool isInValue(const XmlFile &fragment, qsizetype offset)
+bool isInsideXmlValue(const XmlFile &fragment, qsizetype offset)
 {
     const QList<XmlElement> &elements = fragment.index.elements();
-    // If a leaf element contains the offset, it is the last element that begins before the offset.
+    // Find the last element that begins before the offset. No other leaf element can contain it.
     auto next = std::upper_bound(elements.cbegin(), elements.cend(), offset,
                                  [](qsizetype position, const XmlElement &candidate) {
                                      return position < candidate.startTag.begin;
@@ -113,7 +118,7 @@ qsizetype insertionOffset(const XmlFile &file, int sibling)
     const XmlElement &element = file.index.element(sibling);
     const qsizetype end = lineEnd(text, element.endTag.end);
     qsizetype position = element.endTag.end;
-    for (const XmlMark &mark : file.index.marks()) {
+    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
         if (mark.parent == element.parent && mark.span.begin >= position && mark.span.end <= end &&
             text.sliced(position, mark.span.begin - position).trimmed().isEmpty())
             position = mark.span.end;
@@ -151,16 +156,16 @@ Result<TextEdit> appendContent(const XmlFile &file, int parent, const QString &b
 /// Returns the edit that inserts each item on its own line. `addMarkup` is called to append the
 /// indented markup of one item.
 template <typename Items, typename AddMarkup>
-Result<TextEdit> insertEach(const XmlFile &file, int parent, int previousSibling,
-                            const Items &items, const AddMarkup &addMarkup)
+Result<TextEdit> insertOnSeparateLines(const XmlFile &file, int parent, int previousSibling,
+                                       const Items &items, const AddMarkup &addMarkup)
 {
     QString body;
     const Indentation indentation = childIndentation(file, parent, previousSibling);
     const QString lineStart = file.source.newline() + indentation.prefix;
     for (const auto &item : items) {
         body += lineStart;
-        if (const Result<> added = addMarkup(body, item, indentation); !added)
-            return tl::unexpected(added.error());
+        if (const Result<> appendResult = addMarkup(body, item, indentation); !appendResult)
+            return tl::unexpected(appendResult.error());
     }
     if (previousSibling < 0)
         return appendContent(file, parent, body);
@@ -168,14 +173,15 @@ Result<TextEdit> insertEach(const XmlFile &file, int parent, int previousSibling
     return TextEdit{{position, position}, body};
 }
 
-/// A template made from one list item and its indented markup, with the leaf texts cut out. Items
-/// that differ only in their leaf texts can then be written without parsing them.
-class ItemPattern {
+/// Formats lists of similar XML elements without parsing each one. For example, after
+/// `<host>a</host>` has been parsed and indented, `<host>b</host>` is written by substituting the
+/// text.
+class ListItemTemplate {
 public:
-    ItemPattern() = default;
-    ItemPattern(const XmlFile &item, const XmlFile &markup)
-        : m_itemParts(splitAtLeafTexts(item)),
-          m_markupParts(splitAtLeafTexts(markup))
+    ListItemTemplate() = default;
+    ListItemTemplate(const XmlFile &item, const XmlFile &markup)
+        : m_inputSegments(splitAtLeafTexts(item)),
+          m_outputSegments(splitAtLeafTexts(markup))
     {
     }
 
@@ -183,16 +189,17 @@ public:
     bool addMarkup(QString &body, QStringView item) const
     {
         const qsizetype originalSize = body.size();
-        for (qsizetype i = 0; i < m_itemParts.size() && item.startsWith(m_itemParts[i]); ++i) {
-            body += m_markupParts[i];
-            item = item.sliced(m_itemParts[i].size());
-            if (i + 1 == m_itemParts.size() && item.isEmpty())
+        for (qsizetype i = 0; i < m_inputSegments.size() && item.startsWith(m_inputSegments[i]);
+             ++i) {
+            body += m_outputSegments[i];
+            item = item.sliced(m_inputSegments[i].size());
+            if (i + 1 == m_inputSegments.size() && item.isEmpty())
                 return true;
-            const QStringView leaf = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
-            if (!isPlainText(leaf))
+            const QStringView leafText = item.first(std::max(item.indexOf(u'<'), qsizetype(0)));
+            if (!isPlainText(leafText))
                 break;
-            body += leaf;
-            item = item.sliced(leaf.size());
+            body += leafText;
+            item = item.sliced(leafText.size());
         }
         body.truncate(originalSize);
         return false;
@@ -200,14 +207,15 @@ public:
 
 private:
     /// Returns true if `leaf` is non-blank printable ASCII that needs no XML escaping.
-    static bool isPlainText(QStringView leaf)
+    static bool isPlainText(QStringView leafText)
     {
-        return !leaf.trimmed().isEmpty() && std::ranges::all_of(leaf, [](QChar c) {
+        return !leafText.trimmed().isEmpty() && std::ranges::all_of(leafText, [](QChar c) {
             return c >= u' ' && c < u'\x7f' && c != u'<' && c != u'>' && c != u'&';
         });
     }
 
-    /// Splits the fragment's markup at its plain leaf texts and returns the parts between them.
+    /// Returns the markup around the plain text values in `fragment`. For example, `<a>x</a>` gives
+    /// `<a>` and `</a>`.
     static QStringList splitAtLeafTexts(const XmlFile &fragment)
     {
         const QStringView text = fragment.source.text();
@@ -224,8 +232,8 @@ private:
         return parts;
     }
 
-    QStringList m_itemParts;
-    QStringList m_markupParts;
+    QStringList m_inputSegments;
+    QStringList m_outputSegments;
 };
 
 } // namespace
@@ -238,7 +246,7 @@ QStringView XmlFile::markup(int element) const
 
 Result<XmlFile> parseFragment(const QString &text, const QString &file)
 {
-    // QXmlStreamReader would accept a NUL character between attributes.
+    // Reject NUL characters here, because QXmlStreamReader does not reject all of them.
     if (text.contains(QChar()))
         return fail(Text::tr("the new XML contains a NUL byte"), file);
     const Result<SourceText> source = SourceText::decode(text.toUtf8(), "UTF-8"_ba, file);
@@ -260,13 +268,13 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desir
 {
     const QStringView text = desired.fragment.source.text();
     const TextSpan span = desired.fragment.index.element(desired.element).span();
-    const qsizetype base = baseColumn(desired.fragment, desired.element);
+    const qsizetype baseIndent = baseIndentWidth(desired.fragment, desired.element);
     QString result;
     for (qsizetype position = span.begin; position < span.end;) {
         const qsizetype end = std::min(nextLine(text, position), span.end);
-        if (position > span.begin && !isInValue(desired.fragment, position)) {
+        if (position > span.begin && !isInsideXmlValue(desired.fragment, position)) {
             const qsizetype indentWidth = indentationAt(text, position).size();
-            const qsizetype depthInSpaces = std::max(qsizetype(0), indentWidth - base);
+            const qsizetype depthInSpaces = std::max(qsizetype(0), indentWidth - baseIndent);
             position += indentWidth;
             if (position < lineEnd(text, position))
                 result += indentation.prefix +
@@ -282,7 +290,7 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desir
 Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
                                 const QList<FragmentElement> &elements)
 {
-    return insertEach(
+    return insertOnSeparateLines(
         file, parent, previousSibling, elements,
         [&](QString &body, const FragmentElement &desired, const Indentation &indentation) {
             return indentedMarkup(file, desired, indentation).map([&](const QString &markup) {
@@ -294,8 +302,8 @@ Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSib
 Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
                              const QStringList &items)
 {
-    ItemPattern pattern;
-    return insertEach(
+    ListItemTemplate pattern;
+    return insertOnSeparateLines(
         file, parent, previousSibling, items,
         [&](QString &body, const QString &item, const Indentation &indentation) -> Result<> {
             if (pattern.addMarkup(body, item))
@@ -307,7 +315,7 @@ Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSiblin
             const Result<XmlFile> parsedMarkup = markup.and_then(
                 [&](const QString &text) { return parseFragment(text, file.source.file()); });
             if (parsedMarkup)
-                pattern = ItemPattern(*fragment, *parsedMarkup);
+                pattern = ListItemTemplate(*fragment, *parsedMarkup);
             return markup.map([&](const QString &text) { body += text; });
         });
 }

@@ -52,8 +52,8 @@ Result<QString> indentedMarkup(const XmlFile &file, const FragmentElement &desir
 Result<TextEdit> insertElements(const XmlFile &file, int parent, int previousSibling,
                                 const QList<FragmentElement> &elements);
 
-/// Works like insertElements(), but takes unparsed XML fragments and also fails if one is
-/// malformed. Consecutive items that differ only in their leaf texts are parsed only once.
+/// Returns the edit that inserts the XML fragments in `items` as children of `parent`. Works like
+/// insertElements(), but takes unparsed text and also fails if a fragment is malformed.
 Result<TextEdit> insertItems(const XmlFile &file, int parent, int previousSibling,
                              const QStringList &items);
 

@@ -14,8 +14,8 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaximumDepth = 200;
-/// The capacity of the index cache, in characters of source text. It holds the XML files of an
-/// installation folder several times over.
+/// The capacity of the cache of parsed XML files, in characters of source text. This is several
+/// times the size of the XML configuration files of one node.
 constexpr qsizetype kIndexCacheCapacity = 500'000;
 
 bool isXmlSpace(QChar c)
@@ -85,13 +85,13 @@ public:
             m_lastMarkupEnd = m_text.indexOf("?>"_L1) + 2;
         while (!m_reader.atEnd()) {
             m_reader.readNext();
-            if (const Result<> processed = processToken(); !processed)
-                return tl::unexpected(processed.error());
+            if (const Result<> tokenResult = processToken(); !tokenResult)
+                return tl::unexpected(tokenResult.error());
         }
         if (m_reader.hasError())
             return errorAtCurrentLine(
-                isReferenceBroken()
-                    ? brokenReferenceMessage()
+                isEntityReferenceInvalid()
+                    ? invalidEntityMessage()
                     : Text::tr("is not well-formed XML: %1").arg(m_reader.errorString()));
         return std::move(m_index);
     }
@@ -99,13 +99,13 @@ public:
 private:
     /// Returns true if the parse error was caused by a `&` that starts no valid entity reference.
     /// The parser's own message would quote the following text, which may be part of a password.
-    bool isReferenceBroken() const
+    bool isEntityReferenceInvalid() const
     {
         static const QRegularExpression reference(uR"(&(?!(?:amp|lt|gt|quot|apos);)[^<>;]*;?\z)"_s);
         return reference.match(m_text.first(std::min(offset(), m_text.size()))).hasMatch();
     }
 
-    static QString brokenReferenceMessage()
+    static QString invalidEntityMessage()
     {
         return Text::tr("is not well-formed XML: unknown entity. Write & as &amp;");
     }
@@ -126,18 +126,19 @@ private:
             break;
         case QXmlStreamReader::Comment: {
             // A comment cannot contain "--", so the nearest preceding "<!--" opens this comment.
-            addMark(m_text.lastIndexOf("<!--"_L1, offset() - 7), true);
+            addCommentOrInstruction(m_text.lastIndexOf("<!--"_L1, offset() - 7), true);
             break;
         }
         case QXmlStreamReader::ProcessingInstruction:
-            // Only text lies between the previous markup and this instruction, and text has no `<`.
-            addMark(m_text.indexOf("<?"_L1, m_lastMarkupEnd), false);
+            // The first "<?" after the previous markup starts this processing instruction, because
+            // the plain text in between cannot contain `<`.
+            addCommentOrInstruction(m_text.indexOf("<?"_L1, m_lastMarkupEnd), false);
             break;
         case QXmlStreamReader::DTD:
             m_lastMarkupEnd = offset();
             break;
         case QXmlStreamReader::EntityReference:
-            return errorAtCurrentLine(brokenReferenceMessage());
+            return errorAtCurrentLine(invalidEntityMessage());
         case QXmlStreamReader::NoToken:
         case QXmlStreamReader::Invalid:
         case QXmlStreamReader::StartDocument:
@@ -184,12 +185,13 @@ private:
             end == element.startTag.end ? end : m_text.lastIndexOf(u'<', end - 1);
     }
 
-    void addMark(qsizetype begin, bool isComment)
+    void addCommentOrInstruction(qsizetype begin, bool isComment)
     {
         m_lastMarkupEnd = offset();
-        m_index.m_marks.append({isComment,
-                                m_openElements.isEmpty() ? -1 : m_openElements.last(),
-                                {begin, m_lastMarkupEnd}});
+        m_index.m_commentsAndInstructions.append(
+            {isComment,
+             m_openElements.isEmpty() ? -1 : m_openElements.last(),
+             {begin, m_lastMarkupEnd}});
     }
 
     qsizetype offset() const { return static_cast<qsizetype>(m_reader.characterOffset()); }
@@ -237,43 +239,47 @@ std::optional<XmlIndex> XmlIndex::applyPendingEdit(const SourceText &edited) con
     const auto id = static_cast<int>(next - m_elements.begin()) - 1;
     const XmlElement &oldElement = m_elements[id];
     const TextSpan span = oldElement.span();
-    const bool hasMarks = std::ranges::find(m_marks, id, &XmlMark::parent) != m_marks.end();
-    if (begin >= span.end || end > span.end || !oldElement.children.isEmpty() || hasMarks)
+    const bool hasCommentsOrInstructions =
+        std::ranges::find(m_commentsAndInstructions, id, &XmlCommentOrInstruction::parent) !=
+        m_commentsAndInstructions.end();
+    if (begin >= span.end || end > span.end || !oldElement.children.isEmpty() ||
+        hasCommentsOrInstructions)
         return std::nullopt;
     const qsizetype lengthChange = m_pendingEdit->replacement.size() - (end - begin);
-    const Result<XmlIndex> reparsed =
+    const Result<XmlIndex> reparsedElement =
         XmlIndexBuilder(edited,
                         edited.text().sliced(span.begin, span.end - span.begin + lengthChange))
             .parse();
-    if (!reparsed || reparsed->m_elements.size() != 1 || !reparsed->m_marks.isEmpty())
+    if (!reparsedElement || reparsedElement->m_elements.size() != 1 ||
+        !reparsedElement->m_commentsAndInstructions.isEmpty())
         return std::nullopt;
 
-    XmlIndex updated = *this;
-    updated.m_pendingEdit.reset();
-    XmlElement &newElement = updated.m_elements[id];
-    newElement = reparsed->m_elements.first();
+    XmlIndex updatedIndex = *this;
+    updatedIndex.m_pendingEdit.reset();
+    XmlElement &newElement = updatedIndex.m_elements[id];
+    newElement = reparsedElement->m_elements.first();
     newElement.parent = oldElement.parent;
     shiftOffsets(newElement, span.begin);
     for (int ancestor = oldElement.parent; ancestor >= 0; ancestor = m_elements[ancestor].parent)
-        shiftOffsets(updated.m_elements[ancestor].endTag, lengthChange);
-    for (auto laterElement = updated.m_elements.begin() + id + 1;
-         laterElement != updated.m_elements.end(); ++laterElement)
+        shiftOffsets(updatedIndex.m_elements[ancestor].endTag, lengthChange);
+    for (auto laterElement = updatedIndex.m_elements.begin() + id + 1;
+         laterElement != updatedIndex.m_elements.end(); ++laterElement)
         shiftOffsets(*laterElement, lengthChange);
-    for (XmlMark &mark : updated.m_marks) {
+    for (XmlCommentOrInstruction &mark : updatedIndex.m_commentsAndInstructions) {
         if (mark.span.begin >= span.end)
             shiftOffsets(mark.span, lengthChange);
     }
-    return updated;
+    return updatedIndex;
 }
 
 Result<XmlIndex> XmlIndex::build(const SourceText &source)
 {
     if (source.m_xmlIndex && !source.m_xmlIndex->m_pendingEdit)
         return *source.m_xmlIndex;
-    if (const auto updated =
+    if (const auto updatedIndex =
             source.m_xmlIndex ? source.m_xmlIndex->applyPendingEdit(source) : std::nullopt) {
-        source.m_xmlIndex = std::make_shared<const XmlIndex>(*updated);
-        return *updated;
+        source.m_xmlIndex = std::make_shared<const XmlIndex>(*updatedIndex);
+        return *updatedIndex;
     }
     // The index is cached by text, because several callers parse the same file and most files are
     // identical on all nodes of a cluster.
@@ -283,7 +289,7 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*cached);
         return *cached;
     }
-    if (const Result<> withinLimits = checkXmlCost(source); !withinLimits)
+    if (const Result<> withinLimits = checkXmlLimits(source); !withinLimits)
         return tl::unexpected(withinLimits.error());
     Result<XmlIndex> index = XmlIndexBuilder(source, source.text()).parse();
     if (index) {

@@ -43,12 +43,12 @@ struct XmlElement {
 };
 
 /// The position of an XML comment or processing instruction.
-struct XmlMark {
+struct XmlCommentOrInstruction {
     bool isComment = true;
     int parent = -1; ///< The ID of the enclosing element, or -1 outside the root element.
     TextSpan span;
 
-    bool operator==(const XmlMark &) const = default;
+    bool operator==(const XmlCommentOrInstruction &) const = default;
 };
 
 /// Records the positions of all elements, attributes and comments in the text of an XML file, so
@@ -58,15 +58,18 @@ public:
     /// Parses `source`, or reuses a cached index of the same text.
     ///
     /// Fails with a line number if the XML is malformed, nests more than 200 levels deep, uses an
-    /// undeclared entity or is rejected by checkXmlCost().
+    /// undeclared entity or is rejected by checkXmlLimits().
     static Result<XmlIndex> build(const SourceText &source);
 
     const QList<XmlElement> &elements() const { return m_elements; }
     const XmlElement &element(int id) const { return m_elements[id]; }
     /// Returns the comments and processing instructions in document order.
-    const QList<XmlMark> &marks() const { return m_marks; }
-    /// Returns the IDs of the elements that match `path`, ignoring its attribute. If `context` is
-    /// an element ID, the first step matches the children of that element instead of the root.
+    const QList<XmlCommentOrInstruction> &commentsAndInstructions() const
+    {
+        return m_commentsAndInstructions;
+    }
+    /// Returns the IDs of the elements that match `path`. A trailing `/@attribute` in the path is
+    /// ignored. If `context` is an element ID, the path is relative to that element.
     QList<int> find(const XmlPath &path, int context = -1) const;
     /// Returns true if the element has the name of `step` and fulfils all its predicates.
     bool matchesStep(int id, const XmlStep &step) const;
@@ -77,12 +80,13 @@ public:
 private:
     friend class XmlIndexBuilder;
 
-    /// Returns the index of the edited text by parsing only the edited element and shifting all
-    /// later offsets. Returns nullopt unless the edit is confined to one leaf without comments.
+    /// Updates the index after a small edit by parsing only the edited element and shifting all
+    /// later offsets. Returns nullopt unless the edit lies within one element that has no children
+    /// or comments.
     std::optional<XmlIndex> applyPendingEdit(const SourceText &edited) const;
 
     QList<XmlElement> m_elements; ///< All elements in document order, starting with the root.
-    QList<XmlMark> m_marks;
+    QList<XmlCommentOrInstruction> m_commentsAndInstructions;
     /// An edit that has been applied to the text but is not yet reflected in the offsets.
     std::optional<TextEdit> m_pendingEdit;
 };

@@ -14,14 +14,14 @@ namespace {
 
 /// Distinguishes an element from siblings of the same name: by its attribute `name`, `id` or `key`,
 /// or otherwise by the text of its child element `name`.
-struct Identity {
+struct ElementIdentity {
     QString attribute;
     QString child;
 
-    bool operator==(const Identity &) const = default;
+    bool operator==(const ElementIdentity &) const = default;
 };
 
-Identity identityOf(const XmlIndex &index, int id)
+ElementIdentity identityOf(const XmlIndex &index, int id)
 {
     const XmlElement &element = index.element(id);
     for (const QString &name : {u"name"_s, u"id"_s, u"key"_s}) {
@@ -47,69 +47,74 @@ class ChildPairing {
 public:
     ChildPairing(const XmlFile &file, int parent, const FragmentElement &desired)
         : m_file(file),
-          m_desired(desired)
+          m_desiredElement(desired)
     {
         for (const int child : file.index.element(parent).children)
             m_existingByName[file.index.element(child).name].append(child);
-        for (const int child : wanted())
+        for (const int child : wantedChildren())
             m_unpairedByName[desired.fragment.index.element(child).name].append(child);
         for (auto it = m_unpairedByName.begin(); it != m_unpairedByName.end(); ++it)
-            pairSameName(it.value(), m_existingByName[it.key()]);
+            pairChildrenWithSameName(it.value(), m_existingByName[it.key()]);
     }
 
-    const QList<int> &wanted() const
+    const QList<int> &wantedChildren() const
     {
-        return m_desired.fragment.index.element(m_desired.element).children;
+        return m_desiredElement.fragment.index.element(m_desiredElement.element).children;
     }
     /// Returns the ID of the file's element that matches the fragment's child, or -1 if none does.
-    int partnerOf(int wantedChild) const { return m_partners.value(wantedChild, -1); }
+    int matchingExistingChild(int wantedChild) const
+    {
+        return m_existingIdByWantedId.value(wantedChild, -1);
+    }
 
 private:
-    /// Pairs children that have the same element name. A single child on each side is paired unless
-    /// the identifying attributes differ. Otherwise, children that need no edit are paired first,
-    /// followed by children with equal identity.
-    void pairSameName(QList<int> &wanted, QList<int> &existing)
+    /// Matches the fragment's child elements to the file's child elements of the same name.
+    ///
+    /// If each side has only one such child, the two are matched unless their `name`, `id` or `key`
+    /// attributes differ. Otherwise, children that are already up to date are matched first, and
+    /// the rest are matched by identityOf().
+    void pairChildrenWithSameName(QList<int> &wanted, QList<int> &existing)
     {
         const auto identity = [this](int child) {
-            return identityOf(m_desired.fragment.index, child);
+            return identityOf(m_desiredElement.fragment.index, child);
         };
         const auto existingIdentity = [this](int child) { return identityOf(m_file.index, child); };
         if (wanted.size() == 1 && existing.size() == 1) {
             if (identity(wanted.first()).attribute == existingIdentity(existing.first()).attribute)
-                m_partners.insert(wanted.first(), existing.first());
+                m_existingIdByWantedId.insert(wanted.first(), existing.first());
             return;
         }
-        pairWhere(wanted, existing, [&](int wantedChild, int existingChild) {
-            return isAlreadyMerged(m_file, existingChild, {m_desired.fragment, wantedChild});
+        pairMatchingChildren(wanted, existing, [&](int wantedChild, int existingChild) {
+            return isAlreadyMerged(m_file, existingChild, {m_desiredElement.fragment, wantedChild});
         });
-        pairWhere(wanted, existing, [&](int wantedChild, int existingChild) {
+        pairMatchingChildren(wanted, existing, [&](int wantedChild, int existingChild) {
             return identity(wantedChild) == existingIdentity(existingChild);
         });
     }
 
     template <typename Predicate>
-    void pairWhere(QList<int> &wanted, QList<int> &existing, const Predicate &isMatch)
+    void pairMatchingChildren(QList<int> &wanted, QList<int> &existing, const Predicate &isMatch)
     {
         for (auto wantedChild = wanted.begin(); wantedChild != wanted.end();) {
-            const auto partner =
+            const auto matchedChild =
                 std::find_if(existing.begin(), existing.end(), [&](int existingChild) {
                     return isMatch(*wantedChild, existingChild);
                 });
-            if (partner == existing.end()) {
+            if (matchedChild == existing.end()) {
                 ++wantedChild;
                 continue;
             }
-            m_partners.insert(*wantedChild, *partner);
-            existing.erase(partner);
+            m_existingIdByWantedId.insert(*wantedChild, *matchedChild);
+            existing.erase(matchedChild);
             wantedChild = wanted.erase(wantedChild);
         }
     }
 
     const XmlFile &m_file;
-    const FragmentElement &m_desired;
+    const FragmentElement &m_desiredElement;
     QHash<QString, QList<int>> m_existingByName;
     QHash<QString, QList<int>> m_unpairedByName;
-    QHash<int, int> m_partners;
+    QHash<int, int> m_existingIdByWantedId;
 };
 
 /// Accumulates text edits. If any added result is an error, result() returns the last such error.
@@ -158,14 +163,14 @@ Result<QList<TextEdit>> mergeChildElements(const XmlFile &file, int element,
     // The new elements, keyed by the ID of the sibling that they follow.
     QMap<int, QList<FragmentElement>> insertions;
     int previousSibling = -1;
-    for (const int wanted : pairing.wanted()) {
-        const int partner = pairing.partnerOf(wanted);
-        if (partner < 0) {
+    for (const int wanted : pairing.wantedChildren()) {
+        const int matchedChild = pairing.matchingExistingChild(wanted);
+        if (matchedChild < 0) {
             insertions[previousSibling].append({desired.fragment, wanted});
             continue;
         }
-        edits.add(reconcileElement(file, partner, {desired.fragment, wanted}));
-        previousSibling = partner;
+        edits.add(reconcileElement(file, matchedChild, {desired.fragment, wanted}));
+        previousSibling = matchedChild;
     }
     for (auto it = insertions.cbegin(); it != insertions.cend(); ++it)
         edits.add(insertElements(file, element, it.key(), it.value()));

@@ -7,13 +7,14 @@ namespace das {
 
 namespace {
 
-/// Returns the spans of a leaf element's content between its comments and processing instructions.
+/// Returns the text spans inside a leaf element, leaving out comments and processing instructions.
+/// For example, `<a>x<!-- c -->y</a>` gives the spans of "x" and "y".
 QList<TextSpan> textSpans(const XmlFile &file, int element)
 {
     const TextSpan content = file.index.element(element).content();
     QList<TextSpan> spans;
     qsizetype offset = content.begin;
-    for (const XmlMark &mark : file.index.marks()) {
+    for (const XmlCommentOrInstruction &mark : file.index.commentsAndInstructions()) {
         if (mark.parent != element)
             continue;
         spans.append({offset, mark.span.begin});
@@ -23,7 +24,8 @@ QList<TextSpan> textSpans(const XmlFile &file, int element)
     return spans;
 }
 
-/// Returns the index of the span that receives the new value: the first non-blank one, or the last.
+/// Chooses where to write an element's new value if comments split its text into several `spans`.
+/// Returns the index of the first non-blank span, or of the last span if all are blank.
 qsizetype valueSpanIndex(QStringView text, const QList<TextSpan> &spans)
 {
     for (qsizetype i = 0; i < spans.size(); ++i) {

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool hasOneValue(EditVerb verb)
+bool setsSingleValue(EditVerb verb)
 {
     return verb == EditVerb::Set || verb == EditVerb::Uncomment || verb == EditVerb::JavaOption;
 }
@@ -76,12 +76,14 @@ QStringList otherXmlValues(const SourceText &source, const EditOp &op)
         if (id != target || !path->attribute.isEmpty())
             values += element.text;
     }
-    for (const XmlMark &mark : index->marks())
+    for (const XmlCommentOrInstruction &mark : index->commentsAndInstructions())
         values += source.text().sliced(mark.span.begin, mark.span.end - mark.span.begin).toString();
     return values;
 }
 
-/// Returns the values that `op` must not change. The list is empty for unsupported kinds of edit.
+/// Returns all values in the file except the one that `op` edits, so that tests can verify that
+/// they stay unchanged. Returns an empty list if this check does not support the file format or
+/// operation.
 QStringList otherValues(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     if (kind == DocumentKind::Properties)
@@ -137,7 +139,7 @@ bool containsFragments(const SourceText &edited, const EditOp &op)
     });
 }
 
-bool isReadBack(DocumentKind kind, const SourceText &edited, const EditOp &op)
+bool canReadValueBack(DocumentKind kind, const SourceText &edited, const EditOp &op)
 {
     const Result<QString> value = currentValue(kind, edited, op);
     return value && *value == op.value;
@@ -145,8 +147,8 @@ bool isReadBack(DocumentKind kind, const SourceText &edited, const EditOp &op)
 
 bool isIdempotent(DocumentKind kind, const SourceText &edited, const EditOp &op)
 {
-    const Result<QList<TextEdit>> again = planEdit(kind, edited, op);
-    return again && again->isEmpty();
+    const Result<QList<TextEdit>> repeatedEdits = planEdit(kind, edited, op);
+    return repeatedEdits && repeatedEdits->isEmpty();
 }
 
 /// Returns whether the XML index of the edited text equals the index of a freshly parsed copy.
@@ -155,7 +157,7 @@ bool isIndexConsistent(const SourceText &edited, const SourceText &decoded)
     const Result<XmlIndex> updatedIndex = XmlIndex::build(edited);
     const Result<XmlIndex> freshIndex = XmlIndex::build(decoded);
     return updatedIndex && freshIndex && updatedIndex->elements() == freshIndex->elements() &&
-           updatedIndex->marks() == freshIndex->marks();
+           updatedIndex->commentsAndInstructions() == freshIndex->commentsAndInstructions();
 }
 
 QString violatedInvariant(DocumentKind kind, const SourceText &source, const SourceText &edited,
@@ -168,7 +170,8 @@ QString violatedInvariant(DocumentKind kind, const SourceText &source, const Sou
         return u"the result is read as another text"_s;
     if (kind == DocumentKind::Xml && !isIndexConsistent(edited, *decoded))
         return u"the elements of the result are not where they are thought to be"_s;
-    if (!(hasOneValue(op.verb) ? isReadBack(kind, edited, op) : containsFragments(edited, op)))
+    if (!(setsSingleValue(op.verb) ? canReadValueBack(kind, edited, op)
+                                   : containsFragments(edited, op)))
         return u"what was set is not read back"_s;
     if (!isIdempotent(kind, edited, op))
         return u"a second time changes again"_s;
@@ -194,7 +197,7 @@ CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditO
 
 XmlPath pathTo(const XmlIndex &index, int id)
 {
-    const auto isUsable = [](const QString &value) {
+    const auto canBeQuoted = [](const QString &value) {
         return !value.contains(u'\'') || !value.contains(u'"');
     };
     XmlPath path;
@@ -202,13 +205,13 @@ XmlPath pathTo(const XmlIndex &index, int id)
         const XmlElement &element = index.element(ancestor);
         XmlStep step{element.name, {}};
         for (const XmlAttribute &attribute : element.attributes) {
-            if (isUsable(attribute.value) && ancestor != id)
+            if (canBeQuoted(attribute.value) && ancestor != id)
                 step.predicates.append(
                     {XmlPredicate::Subject::Attribute, attribute.name, attribute.value});
         }
         for (const int child : element.children) {
             const XmlElement &name = index.element(child);
-            if (child != id && name.children.isEmpty() && isUsable(name.text))
+            if (child != id && name.children.isEmpty() && canBeQuoted(name.text))
                 step.predicates.append({XmlPredicate::Subject::Child, name.name, name.text});
         }
         path.steps.prepend(step);
