@@ -12,15 +12,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QMap<QString, DocumentKind> kKinds{{u"xml"_s, DocumentKind::Xml},
-                                         {u"properties"_s, DocumentKind::Properties},
-                                         {u"shell"_s, DocumentKind::Shell},
-                                         {u"cipher-text"_s, DocumentKind::CipherText}};
-const QMap<QString, EditVerb> kVerbs{{u"set"_s, EditVerb::Set},
-                                     {u"uncomment"_s, EditVerb::Uncomment},
-                                     {u"ensure"_s, EditVerb::Ensure},
-                                     {u"set-children"_s, EditVerb::SetChildren},
-                                     {u"java-option"_s, EditVerb::JavaOption}};
+const QMap<QString, DocumentKind> kDocumentKindByName{{u"xml"_s, DocumentKind::Xml},
+                                                      {u"properties"_s, DocumentKind::Properties},
+                                                      {u"shell"_s, DocumentKind::Shell},
+                                                      {u"cipher-text"_s, DocumentKind::CipherText}};
+const QMap<QString, EditVerb> kEditVerbByName{{u"set"_s, EditVerb::Set},
+                                              {u"uncomment"_s, EditVerb::Uncomment},
+                                              {u"ensure"_s, EditVerb::Ensure},
+                                              {u"set-children"_s, EditVerb::SetChildren},
+                                              {u"java-option"_s, EditVerb::JavaOption}};
 
 /// Replaces escapes such as {U+0041}, which test files use for invisible characters.
 QString expandCharacterEscapes(QString text)
@@ -41,7 +41,7 @@ struct CaseReader {
     bool hasCrlf = false;
     bool hasByteOrderMark = false;
     bool hasFinalNewline = true;
-    QString problem;
+    QString parseError;
 
     QByteArray encodeSection(QString text) const
     {
@@ -60,21 +60,22 @@ struct CaseReader {
     {
         const QString verb = text.section(u' ', 0, 0);
         const QString rest = text.section(u' ', 1);
-        const qsizetype equals = rest.indexOf(" = "_L1);
+        const qsizetype equalsOffset = rest.indexOf(" = "_L1);
         EditOp op;
         op.id = u"case"_s;
-        op.verb = kVerbs.value(verb);
-        op.location = expandCharacterEscapes(equals < 0 ? rest : rest.first(equals));
-        op.value = equals < 0 ? QString() : expandCharacterEscapes(rest.sliced(equals + 3));
-        if (!kVerbs.contains(verb))
-            problem = u"unknown verb "_s + verb;
+        op.verb = kEditVerbByName.value(verb);
+        op.location = expandCharacterEscapes(equalsOffset < 0 ? rest : rest.first(equalsOffset));
+        op.value =
+            equalsOffset < 0 ? QString() : expandCharacterEscapes(rest.sliced(equalsOffset + 3));
+        if (!kEditVerbByName.contains(verb))
+            parseError = u"unknown verb "_s + verb;
         testCase.ops.append(op);
     }
 
     void parseHeader(const QString &name, const QString &value)
     {
-        if (name == "kind"_L1 && kKinds.contains(value))
-            testCase.kind = kKinds.value(value);
+        if (name == "kind"_L1 && kDocumentKindByName.contains(value))
+            testCase.kind = kDocumentKindByName.value(value);
         else if (name == "op"_L1)
             parseOperation(value);
         else if (name == "after"_L1 && !testCase.ops.isEmpty())
@@ -90,7 +91,7 @@ struct CaseReader {
         else if (name == "final-newline"_L1 && value == "no"_L1)
             hasFinalNewline = false;
         else
-            problem = u"unknown header "_s + name;
+            parseError = u"unknown header "_s + name;
     }
 
     void parseSection(const QString &name, const QString &text)
@@ -104,7 +105,7 @@ struct CaseReader {
         else if (name == "after"_L1)
             testCase.after = encodeSection(text);
         else
-            problem = u"unknown section "_s + name;
+            parseError = u"unknown section "_s + name;
     }
 };
 
@@ -137,9 +138,9 @@ Result<EditCase> readEditCase(const QString &path)
     }
     finishSection();
     if (reader.testCase.ops.isEmpty() || section.isEmpty())
-        reader.problem = u"no op, or nothing to edit"_s;
-    if (!reader.problem.isEmpty())
-        return fail(reader.problem, path);
+        reader.parseError = u"no op, or nothing to edit"_s;
+    if (!reader.parseError.isEmpty())
+        return fail(reader.parseError, path);
     return reader.testCase;
 }
 

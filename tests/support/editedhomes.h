@@ -13,7 +13,11 @@ namespace das::test {
 /// An in-memory view of a product pack in which a test can replace or hide files.
 class EditedPack final : public PackSource {
 public:
-    EditedPack(const PackSource &pack, QString home) : m_pack(pack), m_home(std::move(home)) {}
+    EditedPack(const PackSource &pack, QString home)
+        : m_underlyingPack(pack),
+          m_installationFolder(std::move(home))
+    {
+    }
 
     QMap<QString, QByteArray> files;
     QStringList missing;
@@ -24,23 +28,26 @@ public:
             return std::optional<PackFile>();
         const auto found = files.constFind(path);
         if (found == files.constEnd())
-            return m_pack.read(path);
+            return m_underlyingPack.read(path);
         return std::optional(PackFile{*found, 0644});
     }
     QStringList fileNames(const QString &folder) const override
     {
-        QStringList names = m_pack.fileNames(folder);
+        QStringList names = m_underlyingPack.fileNames(folder);
         names.removeIf([&](const QString &name) { return missing.contains(folder + u'/' + name); });
         return names;
     }
-    QString describe(const QString &path) const override { return m_home + u'/' + path; }
+    QString describe(const QString &path) const override
+    {
+        return m_installationFolder + u'/' + path;
+    }
 
 private:
-    const PackSource &m_pack;
-    QString m_home;
+    const PackSource &m_underlyingPack;
+    QString m_installationFolder;
 };
 
-/// The passwords that the installation folders in Homes are configured with.
+/// The database and Subversion passwords in the simulated installation folders of the class Homes.
 inline const Secrets kHomeSecrets{
     {kDatabasePasswordName, QStringLiteral("db-secret")},
     {QStringLiteral("connections.metrics.password"), QStringLiteral("db-secret")},
@@ -48,8 +55,8 @@ inline const Secrets kHomeSecrets{
 
 /// In-memory installation folders for all nodes of a plan, configured according to the plan.
 struct Homes {
-    /// `variantName` is part of the cache key, so different plans for one product need different
-    /// names.
+    /// Creates the simulated installation folders for `clusterPlan`. Their files are cached by
+    /// product and `variantName`, so different plans for one product need different variant names.
     explicit Homes(const ClusterPlan &clusterPlan, const QString &variantName = {})
         : plan(clusterPlan),
           name(variantName),
@@ -87,12 +94,12 @@ struct Homes {
     {
         for (qsizetype node = 0; node < edited.size(); ++node) {
             const QString text = QString::fromLatin1(bytes(node, path));
-            const QString changed = QString(text).replace(
+            const QString changedText = QString(text).replace(
                 QRegularExpression(pattern),
                 QString(replacement).replace(QStringLiteral("%n"), QString::number(node + 1)));
-            if (changed == text)
+            if (changedText == text)
                 qFatal("%s has no %s", qPrintable(path), qPrintable(pattern));
-            edited[node]->files.insert(path, changed.toLatin1());
+            edited[node]->files.insert(path, changedText.toLatin1());
         }
     }
 

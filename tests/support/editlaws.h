@@ -9,7 +9,7 @@ namespace das::test {
 
 /// The result of checkedEdit().
 struct CheckedEdit {
-    Result<SourceText> edited; ///< The edited text, or the possibly valid reason for a refusal.
+    Result<SourceText> edited; ///< The edited text, or the error if the edit was rejected.
     QString violatedInvariant; ///< Describes the violated invariant; empty if all invariants hold.
 };
 
@@ -23,8 +23,8 @@ CheckedEdit checkedEdit(DocumentKind kind, const SourceText &source, const EditO
 /// Returns a path to the element `id`, with predicates that distinguish it from similar elements.
 XmlPath pathTo(const XmlIndex &index, int id);
 
-/// Returns `path` without the child predicates of its last step, for edits that change the
-/// children.
+/// Returns `path` without conditions on the children of its last element: `/a/b[c='1']` becomes
+/// `/a/b`. The path then still matches after an edit has changed those children.
 XmlPath withoutChildren(XmlPath path);
 
 } // namespace das::test

@@ -32,7 +32,7 @@ public:
     }
 
     QMap<QString, QString> entries;
-    /// Set this to a value other than Done to make every request fail with that reply.
+    /// The error with which every keyring request fails. The default, Done, lets requests succeed.
     KeyringReply::Kind refusal = KeyringReply::Done;
     int reads = 0;
 

@@ -23,11 +23,11 @@ namespace {
 using google::protobuf::MessageLite;
 using google::protobuf::io::CodedInputStream;
 
-constexpr int kContextCallId = -3;
+constexpr int kConnectionContextCallId = -3;
 constexpr int kFailedHandshakeCallId = -1;
 constexpr int kIpcVersion = 9;
-constexpr int kError = 1;
-constexpr int kFatal = 2;
+constexpr int kRpcStatusError = 1;
+constexpr int kRpcStatusFatal = 2;
 constexpr int kNoSuchProtocol = 3;
 constexpr int kVersionMismatch = 14;
 constexpr int kUnauthorized = 15;
@@ -105,9 +105,9 @@ QByteArray receive(int connection, qsizetype size, const std::atomic<bool> &isSt
 
 void fillStatus(wire::FileStatus &status, const char *name, bool isFolder)
 {
-    constexpr int kFolder = 1;
-    constexpr int kFile = 2;
-    status.set_type(isFolder ? kFolder : kFile);
+    constexpr int kFileTypeFolder = 1;
+    constexpr int kFileTypeFile = 2;
+    status.set_type(isFolder ? kFileTypeFolder : kFileTypeFile);
     status.set_path(name);
     status.set_length(isFolder ? 0 : 42);
     status.mutable_permission()->set_mode(0750);
@@ -121,8 +121,9 @@ QByteArray listingReply(const QByteArray &request)
 {
     wire::PathRequest path;
     wire::ListingReply reply;
-    const bool isFirst = path.ParseFromString(request.toStdString()) && path.start_after().empty();
-    if (isFirst) {
+    const bool isFirstPage =
+        path.ParseFromString(request.toStdString()) && path.start_after().empty();
+    if (isFirstPage) {
         fillStatus(*reply.mutable_listing()->add_files(), "index", true);
         fillStatus(*reply.mutable_listing()->add_files(), "readme.txt", false);
     }
@@ -240,14 +241,14 @@ bool FakeNameNode::acceptHandshake(int connection)
         return false;
     }
     if (handshake.at(4) != kIpcVersion) {
-        sendFailure(connection, kFailedHandshakeCallId, kFatal, kVersionMismatch,
+        sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kVersionMismatch,
                     "org.apache.hadoop.ipc.RPC$VersionMismatch",
                     "Server IPC version 9 cannot communicate with client version " +
                         version.toStdString());
         return false;
     }
     if (m_setup.state == State::KerberosOnly && handshake.at(6) == 0) {
-        sendFailure(connection, kFailedHandshakeCallId, kFatal, kUnauthorized,
+        sendFailure(connection, kFailedHandshakeCallId, kRpcStatusFatal, kUnauthorized,
                     "org.apache.hadoop.security.AccessControlException",
                     "SIMPLE authentication is not enabled.  Available:[TOKEN, KERBEROS]");
         return false;
@@ -264,7 +265,7 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
     if (!readDelimited(stream, bytes) || !header.ParseFromString(bytes) ||
         header.client_id().size() != 16 || !readDelimited(stream, bytes))
         return false;
-    if (header.call_id() == kContextCallId) {
+    if (header.call_id() == kConnectionContextCallId) {
         das::wire::RpcConnectionContext context;
         const bool isValid = context.ParseFromString(bytes) && !context.protocol().empty();
         const std::lock_guard lock(m_mutex);
@@ -281,13 +282,13 @@ bool FakeNameNode::handleCall(int connection, const QByteArray &frame)
         m_calls.append(name);
     }
     if (m_setup.state == State::OtherServer)
-        return sendFailure(connection, header.call_id(), kFatal, kNoSuchProtocol,
+        return sendFailure(connection, header.call_id(), kRpcStatusFatal, kNoSuchProtocol,
                            "org.apache.hadoop.ipc.RpcNoSuchProtocolException",
                            "Unknown protocol: " + method.protocol());
     QByteArray exception;
     const QByteArray result = executeMethod(name, QByteArray::fromStdString(request), exception);
     if (!exception.isEmpty())
-        return sendFailure(connection, header.call_id(), kError, kApplicationError,
+        return sendFailure(connection, header.call_id(), kRpcStatusError, kApplicationError,
                            exception.constData(), exception.toStdString() + " happened\n\tat x");
     das::wire::RpcResponseHeader reply;
     reply.set_call_id(uint32_t(header.call_id()));
@@ -312,8 +313,8 @@ QByteArray FakeNameNode::statsReply() const
 QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArray &request,
                                        QByteArray &exception)
 {
-    constexpr int kActive = 1;
-    constexpr int kStandby = 2;
+    constexpr int kHaStateActive = 1;
+    constexpr int kHaStateStandby = 2;
     if (m_setup.state == State::Starting)
         exception = "org.apache.hadoop.ipc.RetriableException";
     if (method == "setSafeMode") {
@@ -326,7 +327,7 @@ QByteArray FakeNameNode::executeMethod(const QByteArray &method, const QByteArra
     }
     if (method == "getServiceStatus") {
         das::wire::ServiceStatus status;
-        status.set_state(m_setup.state == State::Standby ? kStandby : kActive);
+        status.set_state(m_setup.state == State::Standby ? kHaStateStandby : kHaStateActive);
         return serialize(status);
     }
     if (method == "versionRequest") {

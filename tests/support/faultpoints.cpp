@@ -18,10 +18,10 @@ bool hasUnsyncedWrite = false; ///< Whether a file was written since the last sy
 bool hasUnsyncedRename = false;
 int unsyncedRenameCount = 0;
 
-enum class Needs { DiskSpace, Nothing };
+enum class RequiredResource { DiskSpace, Nothing };
 
 /// Counts a call and returns whether it may proceed. Sets errno if the call must fail.
-bool mayCallProceed(Needs needs)
+bool mayCallProceed(RequiredResource resource)
 {
     using das::test::InjectedFault;
     ++callCount;
@@ -35,7 +35,7 @@ bool mayCallProceed(Needs needs)
         return false;
     case InjectedFault::NoSpace:
         errno = ENOSPC;
-        return needs == Needs::Nothing;
+        return resource == RequiredResource::Nothing;
     case InjectedFault::Fail:
         break;
     }
@@ -77,61 +77,63 @@ extern "C" {
 
 ssize_t write(int file, const void *bytes, size_t size)
 {
-    static const auto real = originalFunction("write", &write);
+    static const auto libcFunction = originalFunction("write", &write);
     hasUnsyncedWrite = hasUnsyncedWrite || file > STDERR_FILENO;
     // Writes to standard output and standard error do not count as file system changes.
-    return file <= STDERR_FILENO || mayCallProceed(Needs::DiskSpace) ? real(file, bytes, size) : -1;
+    return file <= STDERR_FILENO || mayCallProceed(RequiredResource::DiskSpace)
+               ? libcFunction(file, bytes, size)
+               : -1;
 }
 
 int rename(const char *from, const char *to) noexcept
 {
-    static const auto real = originalFunction("rename", &rename);
+    static const auto libcFunction = originalFunction("rename", &rename);
     unsyncedRenameCount += int(hasUnsyncedWrite);
     hasUnsyncedRename = true;
-    return mayCallProceed(Needs::Nothing) ? real(from, to) : -1;
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(from, to) : -1;
 }
 
 int unlink(const char *path) noexcept
 {
-    static const auto real = originalFunction("unlink", &unlink);
-    return mayCallProceed(Needs::Nothing) ? real(path) : -1;
+    static const auto libcFunction = originalFunction("unlink", &unlink);
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(path) : -1;
 }
 
 int rmdir(const char *path) noexcept
 {
-    static const auto real = originalFunction("rmdir", &rmdir);
-    return mayCallProceed(Needs::Nothing) ? real(path) : -1;
+    static const auto libcFunction = originalFunction("rmdir", &rmdir);
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(path) : -1;
 }
 
 int mkdir(const char *path, mode_t mode) noexcept
 {
-    static const auto real = originalFunction("mkdir", &mkdir);
-    return mayCallProceed(Needs::DiskSpace) ? real(path, mode) : -1;
+    static const auto libcFunction = originalFunction("mkdir", &mkdir);
+    return mayCallProceed(RequiredResource::DiskSpace) ? libcFunction(path, mode) : -1;
 }
 
 int syncfs(int file) noexcept
 {
-    static const auto real = originalFunction("syncfs", &syncfs);
+    static const auto libcFunction = originalFunction("syncfs", &syncfs);
     hasUnsyncedWrite = hasUnsyncedRename = false;
-    return mayCallProceed(Needs::Nothing) ? real(file) : -1;
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file) : -1;
 }
 
 int fchmod(int file, mode_t mode) noexcept
 {
-    static const auto real = originalFunction("fchmod", &fchmod);
-    return mayCallProceed(Needs::Nothing) ? real(file, mode) : -1;
+    static const auto libcFunction = originalFunction("fchmod", &fchmod);
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, mode) : -1;
 }
 
 int fchown(int file, uid_t owner, gid_t group) noexcept
 {
-    static const auto real = originalFunction("fchown", &fchown);
-    return mayCallProceed(Needs::Nothing) ? real(file, owner, group) : -1;
+    static const auto libcFunction = originalFunction("fchown", &fchown);
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, owner, group) : -1;
 }
 
 int futimens(int file, const struct timespec times[2]) noexcept
 {
-    static const auto real = originalFunction("futimens", &futimens);
-    return mayCallProceed(Needs::Nothing) ? real(file, times) : -1;
+    static const auto libcFunction = originalFunction("futimens", &futimens);
+    return mayCallProceed(RequiredResource::Nothing) ? libcFunction(file, times) : -1;
 }
 
 int open(const char *path, int flags, ...)
@@ -140,8 +142,10 @@ int open(const char *path, int flags, ...)
     va_start(arguments, flags);
     const mode_t mode = (flags & O_CREAT) != 0 ? va_arg(arguments, mode_t) : 0;
     va_end(arguments);
-    static const auto real = originalFunction("open", &open);
-    const bool creates = (flags & O_CREAT) != 0;
-    return !creates || mayCallProceed(Needs::DiskSpace) ? real(path, flags, mode) : -1;
+    static const auto libcFunction = originalFunction("open", &open);
+    const bool createsFile = (flags & O_CREAT) != 0;
+    return !createsFile || mayCallProceed(RequiredResource::DiskSpace)
+               ? libcFunction(path, flags, mode)
+               : -1;
 }
 }

@@ -18,8 +18,8 @@ enum class InjectedFault {
 void setFaultPoint(InjectedFault fault, int point);
 /// Returns the number of file system calls since setFaultPoint().
 int fileSystemCallCount();
-/// Returns the number of renames that a power failure could corrupt: renames made before written
-/// data was synced to disk, plus one if the last rename has not been synced.
+/// Returns the number of renames that are not safe against a power failure. This counts each rename
+/// made before written data was synced to disk, and the last rename if no sync followed it.
 int renamesAtRisk();
 
 } // namespace das::test

@@ -10,24 +10,28 @@ namespace das::test {
 struct ExpectedFaultTexts {
     QString protocol; ///< The protocol name in the handshake error, such as "ZooKeeper".
     QString garbage;  ///< The expected message when the server sends random bytes.
-    QString time;     ///< The timeout as it appears in the messages.
+    QString time;     ///< The timeout as text, as in "did not respond within TIME".
 };
 
-/// Adds a test data row for each Fault. The column "words" holds the expected part of the report.
-inline void addFaultRows(const ExpectedFaultTexts &words)
+/// Adds a Qt Test data row for each way in which a FaultServer can misbehave. The column "words"
+/// holds a substring that the connection test's error message must contain.
+inline void addFaultRows(const ExpectedFaultTexts &expectedTexts)
 {
     QTest::addColumn<Fault>("fault");
     QTest::addColumn<QString>("words");
-    const auto row = [](const char *name, Fault fault, const QString &text) {
+    const auto addRow = [](const char *name, Fault fault, const QString &text) {
         QTest::newRow(name) << fault << text;
     };
-    row("refused", Fault::Refused, QStringLiteral("refuses the connection"));
-    row("filtered", Fault::Filtered, QStringLiteral("did not respond within ") + words.time);
-    row("silent", Fault::Silent, QStringLiteral("does not respond within ") + words.time);
-    row("slow", Fault::Slow, QStringLiteral("too slow"));
-    row("closing at once", Fault::ClosesAtOnce, u"before the %1 handshake"_s.arg(words.protocol));
-    row("garbage", Fault::Garbage, words.garbage);
-    row("wrong protocol", Fault::WrongProtocol, QStringLiteral("it responds with HTTP"));
+    addRow("refused", Fault::Refused, QStringLiteral("refuses the connection"));
+    addRow("filtered", Fault::Filtered,
+           QStringLiteral("did not respond within ") + expectedTexts.time);
+    addRow("silent", Fault::Silent,
+           QStringLiteral("does not respond within ") + expectedTexts.time);
+    addRow("slow", Fault::Slow, QStringLiteral("too slow"));
+    addRow("closing at once", Fault::ClosesAtOnce,
+           u"before the %1 handshake"_s.arg(expectedTexts.protocol));
+    addRow("garbage", Fault::Garbage, expectedTexts.garbage);
+    addRow("wrong protocol", Fault::WrongProtocol, QStringLiteral("it responds with HTTP"));
 }
 
 } // namespace das::test

@@ -90,7 +90,7 @@ FaultServer::~FaultServer()
 
 void FaultServer::fillBacklog()
 {
-    // Once the backlog is full, the kernel ignores further connection attempts.
+    // Fill the listen backlog, so that the kernel drops later connection attempts like a firewall.
     for (int i = 0; i < 4; ++i) {
         const int connection = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
         sockaddr_in address = loopback(m_port);
@@ -109,7 +109,7 @@ void FaultServer::serve()
         const int connection = ::accept4(m_listener, nullptr, nullptr, SOCK_CLOEXEC);
         if (connection < 0)
             continue;
-        ++m_accepted;
+        ++m_acceptedCount;
         connectionThreads.emplace_back([this, connection] {
             handleConnection(connection);
             ::close(connection);

@@ -31,7 +31,7 @@ public:
 
     int port() const { return m_port; }
     /// Returns the number of connections that the server has accepted.
-    int accepted() const { return m_accepted; }
+    int accepted() const { return m_acceptedCount; }
 
 private:
     void fillBacklog();
@@ -42,7 +42,7 @@ private:
     QByteArray m_bytes;
     int m_listener = -1;
     int m_port = 0;
-    std::atomic<int> m_accepted = 0;
+    std::atomic<int> m_acceptedCount = 0;
     std::atomic<bool> m_isStopping = false;
     QList<int> m_backlogSockets;
     std::thread m_thread;

@@ -18,16 +18,16 @@ void setClientJar(ClusterPlan &plan, const QString &value)
 template <QString NodePlan::*key>
 void setOnOneNodePerRole(ClusterPlan &plan, const QString &value)
 {
-    const QString committer = plan.deploymentSync.autoCommitNode;
+    const QString autoCommitNodeId = plan.deploymentSync.autoCommitNode;
     for (const Role role : allRoles()) {
         const QString id = plan.nodesWith(role).first().id;
         for (NodePlan &node : plan.nodes) {
-            // Different nodes need different values.
+            // Append the role name, so that the nodes do not all get the same value.
             if (node.id == id)
                 node.*key = role == Role::Receiver ? value : value + roleName(role);
         }
     }
-    if (plan.node(committer) == nullptr)
+    if (plan.node(autoCommitNodeId) == nullptr)
         plan.deploymentSync.autoCommitNode = plan.nodesWith(Role::Receiver).first().id;
 }
 
@@ -194,7 +194,7 @@ ClusterPlan hostilePlan(const HostileField &field, const QString &value, const Q
     field.set(plan, field.prefix + value + field.suffix);
     const auto createJar = [&folder](QString &jar) {
         jar = folder + u'/' + jar;
-        // A name that is not a valid file name creates no file; the validation rules handle that.
+        // Create the jar only if its name has no slash. Plan validation handles other names.
         if (jar.count(u'/') == folder.count(u'/') + 1)
             static_cast<void>(writeFile(jar, "PK", kPublicFile));
     };

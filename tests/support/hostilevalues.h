@@ -7,7 +7,8 @@
 
 namespace das::test {
 
-/// The reference value. Tests compare its output with the output for each hostile value.
+/// A value without special characters. Tests compare the files generated with this value to the
+/// files generated with each of hostileValues().
 inline const QString kHarmless = QStringLiteral("harmless");
 
 /// A value with characters that are special in one of the generated formats, such as XML or shell.
@@ -19,7 +20,9 @@ const QList<HostileValue> &hostileValues();
 
 /// A text field of the plan, with the prefix and suffix that make a value pass its validation.
 struct HostileField {
-    const char *where; ///< The field's key in issues. Node fields are set on one node per role.
+    /// The key by which validation issues refer to this field of the plan. A field that belongs to
+    /// a node is set on one node of each role.
+    const char *where;
     void (*set)(ClusterPlan &plan, const QString &value);
     QString prefix;
     QString suffix;

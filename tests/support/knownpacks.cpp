@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kStandIn = u"stand-in "_s; ///< The prefix of the name of a StandInPack.
+const QString kStandInNamePrefix = u"stand-in "_s; ///< The prefix of the name of a StandInPack.
 
 } // namespace
 
@@ -19,28 +19,29 @@ Result<std::unique_ptr<PackSource>> packNamed(const QString &name)
 {
     if (name == kSamplePackName)
         return samplePack();
-    if (name.startsWith(kStandIn))
-        return std::make_unique<StandInPack>(name.mid(kStandIn.size()));
+    if (name.startsWith(kStandInNamePrefix))
+        return std::make_unique<StandInPack>(name.mid(kStandInNamePrefix.size()));
     return openPack(stockFolder() + u'/' + name);
 }
 
 QString productOf(const QString &pack)
 {
-    if (pack.startsWith(kStandIn))
-        return pack.mid(kStandIn.size());
+    if (pack.startsWith(kStandInNamePrefix))
+        return pack.mid(kStandInNamePrefix.size());
     return pack == kSamplePackName ? u"wso2das-3.0.0"_s : pack;
 }
 
 ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind store)
 {
     ClusterPlan plan = samplePlan(pattern, product);
-    plan.connection().urlOptions.clear(); // The expected values follow WSO2's guides.
+    // The tests expect the JDBC URLs from WSO2's guides, so remove the sample's URL parameters.
+    plan.connection().urlOptions.clear();
     if (store == EventStoreKind::HBase && pattern == Pattern::MinimumHa) {
         const bool isDas = product.startsWith("wso2das-"_L1);
-        const ClusterPlan distributed =
+        const ClusterPlan distributedPlan =
             samplePlan(Pattern::FullyDistributed, isDas ? product : u"wso2das-3.1.0"_s);
-        plan.eventStore = distributed.eventStore;
-        plan.hosts = distributed.hosts;
+        plan.eventStore = distributedPlan.eventStore;
+        plan.hosts = distributedPlan.hosts;
     }
     plan.eventStore.kind = store;
     if (store == EventStoreKind::Database)
@@ -51,13 +52,13 @@ ClusterPlan planFor(Pattern pattern, const QString &product, EventStoreKind stor
 QStringList knownPacks()
 {
     QStringList packs{kSamplePackName};
-    for (const QString &tree : stockTrees()) {
-        if (profileById(tree))
-            packs.append(tree);
+    for (const QString &packName : stockTrees()) {
+        if (profileById(packName))
+            packs.append(packName);
     }
     for (const ProductProfile &profile : builtInProfiles()) {
         if (profile.id != productOf(kSamplePackName))
-            packs.append(kStandIn + profile.id);
+            packs.append(kStandInNamePrefix + profile.id);
     }
     return packs;
 }

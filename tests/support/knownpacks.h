@@ -8,8 +8,8 @@ namespace das::test {
 /// The name of the built-in sample pack.
 inline const QString kSamplePackName = QStringLiteral("sample");
 
-/// Returns the names of the supported packs that tests can use: the sample pack (DAS 3.0.0), the
-/// unpacked original packs, and a StandInPack for every other product.
+/// Returns the names of the product packs that tests can use: the built-in sample (DAS 3.0.0),
+/// WSO2's unpacked original packs, and a small substitute (StandInPack) for every other product.
 QStringList knownPacks();
 /// Opens a pack from knownPacks(). Fails if an unpacked original pack cannot be opened.
 Result<std::unique_ptr<PackSource>> packNamed(const QString &name);

@@ -17,11 +17,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int kPermissions = 07777;
+constexpr int kPermissionBits = 07777;
 constexpr int kGroupAndOtherBits = 0077;
 
-/// Returns the Base64 encodings of `marker` at each of the three alignments within a longer text.
-/// Characters that also depend on neighbouring bytes are left out.
+/// Returns the three substrings as which `marker` can appear inside Base64-encoded data, one for
+/// each byte offset modulo 3. Characters that also depend on neighbouring bytes are left out.
 QList<QByteArray> base64FormsOf(const QByteArray &marker)
 {
     QList<QByteArray> forms;
@@ -46,7 +46,7 @@ int modeOf(const QString &path)
 {
     struct stat status {};
     return ::stat(QFile::encodeName(path).constData(), &status) == 0
-               ? int(status.st_mode & kPermissions)
+               ? int(status.st_mode & kPermissionBits)
                : 0;
 }
 
@@ -88,7 +88,7 @@ QList<SecretFile> entriesWithSecret(const QString &path, const QList<QByteArray>
         zip_uint32_t attributes = 0;
         zip_file_get_external_attributes(archive->get(), index, 0, &system, &attributes);
         found.append({QString::fromUtf8(zip_get_name(archive->get(), index, 0)),
-                      int(attributes >> 16U) & kPermissions, false});
+                      int(attributes >> 16U) & kPermissionBits, false});
     }
     return found;
 }

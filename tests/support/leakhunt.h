@@ -24,8 +24,8 @@ struct SecretFile {
     bool isInPrivateFolder = false;
 };
 
-/// Returns the files and zip entries below `folder` that contain one of `forms`. File names are
-/// searched too.
+/// Returns the files and zip entries below `folder` whose name or contents include one of the
+/// encoded passwords in `forms` (see secretForms()).
 QList<SecretFile> filesWithSecret(const QString &folder, const QList<QByteArray> &forms);
 
 } // namespace das::test

@@ -24,7 +24,7 @@ const QString kConfigFilePattern =
 /// backups, the node bundles, and the temporary files that remain if the program is killed.
 const QStringList kAllowedPasswordFiles{
     u"cluster/homes/[^/]+/(das-setup-backup/[^/]+/(files|written|edited)/)?"_s + kConfigFilePattern,
-    // This file remains after a kill until the backup is restored.
+    // A killed deployment leaves this temporary file behind until the backup is restored.
     u"cluster/homes/[^/]+/"_s + kConfigFilePattern + u"\\.das-setup-new"_s,
     u"(bundles|full|disk)/[^/]+\\.zip!(wso2das-3\\.0\\.0-sample/)?"_s + kConfigFilePattern,
     u"killed/(\\.das-setup-[^/]+/(new|old)/)?[^/]+\\.zip!"_s + kConfigFilePattern,
@@ -40,10 +40,10 @@ bool mayContainPassword(const QString &path)
     });
 }
 
-QByteArray secretsJson(const PlantedPasswords &planted)
+QByteArray secretsJson(const PlantedPasswords &testPasswords)
 {
-    return QJsonDocument(QJsonObject{{u"mysql.password"_s, planted.mysql()},
-                                     {u"svn.password"_s, planted.svn()}})
+    return QJsonDocument(QJsonObject{{u"mysql.password"_s, testPasswords.mysql()},
+                                     {u"svn.password"_s, testPasswords.svn()}})
         .toJson();
 }
 
@@ -65,19 +65,20 @@ QString PlantedPasswords::svn() const
 
 LeakScene::LeakScene(QString program)
     : m_program(std::move(program)),
-      m_secretForms(secretForms({kOld.mysqlMarker, kOld.svnMarker, kNew.mysqlMarker, kNew.svnMarker,
-                                 kUnwritable.mysqlMarker, kUnwritable.svnMarker}))
+      m_encodedPasswords(
+          secretForms({kOld.mysqlMarker, kOld.svnMarker, kNew.mysqlMarker, kNew.svnMarker,
+                       kUnwritable.mysqlMarker, kUnwritable.svnMarker}))
 {
     for (const QString &name : {u"home"_s, u"tmp"_s, u"cwd"_s, u"cluster"_s})
         QDir().mkpath(path(name));
-    for (const PlantedPasswords &planted : {kOld, kNew}) {
-        if (!writeFile(inputPath(planted.name), secretsJson(planted), kPrivateFile))
+    for (const PlantedPasswords &testPasswords : {kOld, kNew}) {
+        if (!writeFile(inputPath(testPasswords.name), secretsJson(testPasswords), kPrivateFile))
             qFatal("the passwords cannot be changed");
     }
 }
 
 QProcessEnvironment LeakScene::environmentWith(PasswordSource source,
-                                               const PlantedPasswords &planted) const
+                                               const PlantedPasswords &testPasswords) const
 {
     QProcessEnvironment environment = m_session.environment();
     for (const auto &name : {"HOME"_L1, "XDG_DATA_HOME"_L1, "XDG_CONFIG_HOME"_L1,
@@ -88,21 +89,21 @@ QProcessEnvironment LeakScene::environmentWith(PasswordSource source,
     if (source != PasswordSource::FromKeyring)
         environment.remove(u"DBUS_SESSION_BUS_ADDRESS"_s);
     if (source == PasswordSource::Environment) {
-        environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, planted.mysql());
-        environment.insert(u"DAS_SETUP_SVN_PASSWORD"_s, planted.svn());
+        environment.insert(u"DAS_SETUP_MYSQL_PASSWORD"_s, testPasswords.mysql());
+        environment.insert(u"DAS_SETUP_SVN_PASSWORD"_s, testPasswords.svn());
     }
     return environment;
 }
 
 TracedRun LeakScene::run(const QStringList &arguments, PasswordSource source,
-                         const PlantedPasswords &planted, const QString &inject)
+                         const PlantedPasswords &testPasswords, const QString &inject)
 {
-    m_verbs.insert(arguments.first());
+    m_testedCommands.insert(arguments.first());
     QStringList commandLine = arguments;
     if (source == PasswordSource::File)
-        commandLine += {u"--secrets"_s, inputPath(planted.name)};
-    TracedRun run =
-        runTraced(m_program, commandLine, environmentWith(source, planted), path(u"cwd"_s), inject);
+        commandLine += {u"--secrets"_s, inputPath(testPasswords.name)};
+    TracedRun run = runTraced(m_program, commandLine, environmentWith(source, testPasswords),
+                              path(u"cwd"_s), inject);
     checkRun(run, commandLine.join(u' ').toUtf8());
     return run;
 }
@@ -110,23 +111,25 @@ TracedRun LeakScene::run(const QStringList &arguments, PasswordSource source,
 /// Fails the test if the run leaked a password or created a file that other users can access.
 void LeakScene::checkRun(const TracedRun &run, const QByteArray &call) const
 {
-    QVERIFY2(!holdsSecret(run.out, m_secretForms), call.constData());
-    QVERIFY2(!holdsSecret(run.err, m_secretForms), (call + '\n' + run.err).constData());
+    QVERIFY2(!holdsSecret(run.out, m_encodedPasswords), call.constData());
+    QVERIFY2(!holdsSecret(run.err, m_encodedPasswords), (call + '\n' + run.err).constData());
     for (const QByteArray &start : run.execCalls)
-        QVERIFY2(!holdsSecret(start, m_secretForms), start.constData());
+        QVERIFY2(!holdsSecret(start, m_encodedPasswords), start.constData());
     for (const QByteArray &write : run.writes) {
         static const QRegularExpression pathPattern(u"write[v64]*\\(\\d+<([^>]*)>"_s);
-        static const QRegularExpression temporary(u"(\\.das-setup-new|\\.tmp|\\.[A-Za-z]{6})$"_s);
+        static const QRegularExpression temporarySuffix(
+            u"(\\.das-setup-new|\\.tmp|\\.[A-Za-z]{6})$"_s);
         QString file = pathPattern.match(QString::fromUtf8(write)).captured(1);
-        file.remove(temporary).remove(m_root.path() + u'/');
-        QVERIFY2(!holdsSecret(write, m_secretForms) || mayContainPassword(file), write.constData());
+        file.remove(temporarySuffix).remove(m_outputFolder.path() + u'/');
+        QVERIFY2(!holdsSecret(write, m_encodedPasswords) || mayContainPassword(file),
+                 write.constData());
     }
     QVERIFY2(run.insecureFileCreations.isEmpty(), run.insecureFileCreations.value(0).constData());
 }
 
 void LeakScene::checkFiles() const
 {
-    for (const SecretFile &file : filesWithSecret(m_root.path(), m_secretForms)) {
+    for (const SecretFile &file : filesWithSecret(m_outputFolder.path(), m_encodedPasswords)) {
         const QByteArray name = file.path.toUtf8();
         QVERIFY2(mayContainPassword(file.path), name.constData());
         QVERIFY2((file.mode & 0077) == 0 || file.isInPrivateFolder, name.constData());

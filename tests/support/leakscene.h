@@ -29,33 +29,35 @@ public:
 
     static const PlantedPasswords kOld;
     static const PlantedPasswords kNew;
-    static const PlantedPasswords kUnwritable; ///< Used for passwords that a file cannot represent.
+    /// The passwords for tests in which a configuration file cannot represent the password.
+    static const PlantedPasswords kUnwritable;
 
     /// Returns a path in the folder that das-setup writes to and that checkFiles() searches.
-    QString path(const QString &name) const { return m_root.filePath(name); }
+    QString path(const QString &name) const { return m_outputFolder.filePath(name); }
     /// Returns a path in the folder for test input, which may contain passwords. Its subfolder
     /// "programs" comes first in PATH.
     QString inputPath(const QString &name) const { return m_inputFolder.filePath(name); }
     KeyringSession &session() { return m_session; }
-    const QSet<QString> &verbs() const { return m_verbs; }
+    const QSet<QString> &verbs() const { return m_testedCommands; }
 
-    /// Runs das-setup and fails the test if a password leaks. See runTraced() for `inject`.
+    /// Runs das-setup and fails the test if a password leaks. `inject` is an optional fault for
+    /// strace to inject (see runTraced()).
     TracedRun run(const QStringList &arguments, PasswordSource source = PasswordSource::None,
-                  const PlantedPasswords &planted = kOld, const QString &inject = {});
+                  const PlantedPasswords &testPasswords = kOld, const QString &inject = {});
     /// Fails the test if a password is in an unexpected file, or in a file that others can read.
     void checkFiles() const;
 
 private:
     QProcessEnvironment environmentWith(PasswordSource source,
-                                        const PlantedPasswords &planted) const;
+                                        const PlantedPasswords &testPasswords) const;
     void checkRun(const TracedRun &run, const QByteArray &call) const;
 
     QString m_program;
-    QList<QByteArray> m_secretForms; ///< The encoded forms of all test passwords.
-    QTemporaryDir m_root;
+    QList<QByteArray> m_encodedPasswords; ///< The encoded forms of all test passwords.
+    QTemporaryDir m_outputFolder;
     QTemporaryDir m_inputFolder;
     KeyringSession m_session;
-    QSet<QString> m_verbs;
+    QSet<QString> m_testedCommands;
 };
 
 } // namespace das::test

@@ -42,7 +42,7 @@ void LogCluster::start(const QString &name)
 {
     const NodePlan node = *m_plan.node(name);
     m_memberIds[name] = u"id-%1-%2"_s.arg(name).arg(++m_startCount);
-    const QStringList others = runningPeers(name);
+    const QStringList otherRunningNodes = runningNodesOnSameNetwork(name);
     m_runningNodes.append(name);
     add(name, u"INFO"_s, u"org.wso2.carbon.core.internal.CarbonCoreActivator"_s,
         u"Starting WSO2 Carbon..."_s);
@@ -58,19 +58,19 @@ void LogCluster::start(const QString &name)
         u"Local member: [%1] - Host:%2, Remote Host:null, Port: %3, HTTP:9763, HTTPS:9443, "
         "Domain: %4, Sub-domain:worker, Active:true"_s.arg(
             m_memberIds[name], node.ip, QString::number(node.port), m_plan.cluster.domain));
-    for (const QString &other : others)
+    for (const QString &other : otherRunningNodes)
         logMembershipChange(other, name, u"joined"_s);
-    if (others.isEmpty())
+    if (otherRunningNodes.isEmpty())
         electCoordinator(name);
     add(name, u"INFO"_s, kHazelcastLogger, u"Cluster initialization completed"_s);
-    const QString leader = others.isEmpty() ? name : others.first();
+    const QString leader = otherRunningNodes.isEmpty() ? name : otherRunningNodes.first();
     add(name, u"INFO"_s, kClusterManagerLogger,
         u"Checking for leader of the Group : __ANALYTICS_DATASERVICE_GROUP__. This member = Member "
         "%1 this , current leader = Member %2"_s.arg(bracketed(addressOf(name)),
                                                      bracketed(addressOf(leader))));
     add(name, u"INFO"_s, u"org.wso2.carbon.analytics.dataservice.core.AnalyticsDataServiceImpl"_s,
         u"Current Node Data Purging: Yes"_s);
-    startRoles(node);
+    logRoleStartup(node);
     add(name, u"INFO"_s, kStartupFinalizerLogger, u"WSO2 Carbon started in 42 sec"_s);
 }
 
@@ -96,11 +96,11 @@ void LogCluster::stop(const QString &node)
 void LogCluster::kill(const QString &node)
 {
     m_runningNodes.removeOne(node);
-    const QStringList others = runningPeers(node);
-    for (const QString &other : others)
+    const QStringList otherRunningNodes = runningNodesOnSameNetwork(node);
+    for (const QString &other : otherRunningNodes)
         logMembershipChange(other, node, u"left"_s);
-    if (m_coordinators.removeOne(node) && !others.isEmpty())
-        electCoordinator(others.first());
+    if (m_coordinators.removeOne(node) && !otherRunningNodes.isEmpty())
+        electCoordinator(otherRunningNodes.first());
 }
 
 void LogCluster::split(const QStringList &side)
@@ -115,7 +115,7 @@ void LogCluster::split(const QStringList &side)
             logMembershipChange(node, other, u"left"_s);
             logMembershipChange(other, node, u"left"_s);
         }
-        m_networks[node] = 1;
+        m_networkIdByNode[node] = 1;
     }
     if (!m_coordinators.contains(side.first()))
         electCoordinator(side.first());
@@ -153,7 +153,7 @@ QList<Result<LogFacts>> LogCluster::parsedLogs() const
 QString LogCluster::nextTimestamp()
 {
     static const QDateTime begin({2016, 9, 21}, {11, 0}, Qt::UTC);
-    return begin.addSecs(++m_seconds).toString(u"yyyy-MM-dd HH:mm:ss"_s) + u",007"_s;
+    return begin.addSecs(++m_elapsedSeconds).toString(u"yyyy-MM-dd HH:mm:ss"_s) + u",007"_s;
 }
 
 void LogCluster::logMembershipChange(const QString &observer, const QString &node,
@@ -170,13 +170,13 @@ void LogCluster::electCoordinator(const QString &node)
         u"Elected this member [%1] as the Coordinator node"_s.arg(m_memberIds[node]));
 }
 
-void LogCluster::startRoles(const NodePlan &node)
+void LogCluster::logRoleStartup(const NodePlan &node)
 {
-    const bool indexes = node.roles.testFlag(Role::Indexer);
+    const bool isIndexer = node.roles.testFlag(Role::Indexer);
     add(node.id, u"INFO"_s,
         u"org.wso2.carbon.analytics.dataservice.core.indexing.IndexNodeCoordinator"_s,
         u"Indexing Initialized: CLUSTERED {} | Current Node Indexing: "_s +
-            (indexes ? u"Yes"_s : u"No"_s));
+            (isIndexer ? u"Yes"_s : u"No"_s));
     if (node.roles.testFlag(Role::Analyzer)) {
         add(node.id, u"INFO"_s, kSparkLogger,
             u"Started SPARK MASTER in spark://%1:7077 with webUI port : 8081"_s.arg(node.ip));
@@ -193,14 +193,14 @@ void LogCluster::startRoles(const NodePlan &node)
     }
 }
 
-QStringList LogCluster::runningPeers(const QString &node) const
+QStringList LogCluster::runningNodesOnSameNetwork(const QString &node) const
 {
-    QStringList others;
+    QStringList otherRunningNodes;
     for (const QString &other : m_runningNodes) {
-        if (other != node && m_networks.value(other) == m_networks.value(node))
-            others.append(other);
+        if (other != node && m_networkIdByNode.value(other) == m_networkIdByNode.value(node))
+            otherRunningNodes.append(other);
     }
-    return others;
+    return otherRunningNodes;
 }
 
 QString LogCluster::addressOf(const QString &node) const

@@ -20,7 +20,8 @@ class LogCluster {
 public:
     explicit LogCluster(const ClusterPlan &plan);
 
-    /// Logs the start of `node`. Running nodes on the same network log that it joined.
+    /// Writes the startup messages to the log of `node`, and a "joined" message to the log of each
+    /// running node on the same network.
     void start(const QString &node);
     void startAll();
     void stop(const QString &node); ///< Logs an orderly shutdown of the node.
@@ -34,7 +35,7 @@ public:
              const QString &message);
     void replace(const QString &node, const QByteArray &before, const QByteArray &after);
     void removeLog(const QString &node) { m_logs.remove(node); }
-    void addToNetwork(const QString &node, int network) { m_networks[node] = network; }
+    void addToNetwork(const QString &node, int network) { m_networkIdByNode[node] = network; }
 
     QByteArray log(const QString &node) const { return m_logs.value(node); }
     /// Returns the parsed log of each node in plan order, or an error for a node without a log.
@@ -44,18 +45,18 @@ private:
     QString nextTimestamp();
     void logMembershipChange(const QString &observer, const QString &node, const QString &event);
     void electCoordinator(const QString &node);
-    void startRoles(const NodePlan &node);
-    QStringList runningPeers(const QString &node) const;
+    void logRoleStartup(const NodePlan &node);
+    QStringList runningNodesOnSameNetwork(const QString &node) const;
     QString addressOf(const QString &node) const;
 
     ClusterPlan m_plan;
     QHash<QString, QByteArray> m_logs;
     QHash<QString, QString> m_memberIds;
-    QHash<QString, int> m_networks;
+    QHash<QString, int> m_networkIdByNode;
     QStringList m_runningNodes;
     QStringList m_coordinators;
     bool m_hasActiveReceiver = false;
-    int m_seconds = 0;
+    int m_elapsedSeconds = 0;
     int m_startCount = 0;
 };
 

@@ -28,7 +28,7 @@ public:
     /// Runs `statement` as root and returns its rows, or an empty list if it fails.
     QList<QStringList> rows(const QString &statement);
 
-    /// Points the first connection of `plan` at this server, with the database user `user`.
+    /// Configures the first database connection of `plan` to use this server and the user `user`.
     void use(ClusterPlan &plan, const QString &user) const;
 
 private:

@@ -7,7 +7,7 @@ namespace das::test {
 using namespace Qt::StringLiterals;
 
 OverlayPack::OverlayPack(const PackSource &pack, NodeChanges changes)
-    : m_pack(pack),
+    : m_underlyingPack(pack),
       m_changes(std::move(changes))
 {
 }
@@ -18,12 +18,12 @@ Result<std::optional<PackFile>> OverlayPack::read(const QString &path) const
         if (file.path == path)
             return PackFile{file.after, file.mode};
     }
-    return m_pack.read(path);
+    return m_underlyingPack.read(path);
 }
 
 QStringList OverlayPack::fileNames(const QString &folder) const
 {
-    QStringList names = m_pack.fileNames(folder);
+    QStringList names = m_underlyingPack.fileNames(folder);
     for (const FileChange &file : m_changes.files) {
         const QFileInfo info(file.path);
         if (info.path() == folder && !names.contains(info.fileName()))
@@ -34,7 +34,7 @@ QStringList OverlayPack::fileNames(const QString &folder) const
 
 QString OverlayPack::describe(const QString &path) const
 {
-    return m_pack.describe(path) + u" with its changes"_s;
+    return m_underlyingPack.describe(path) + u" with its changes"_s;
 }
 
 } // namespace das::test

@@ -15,7 +15,7 @@ public:
     QString describe(const QString &path) const override;
 
 private:
-    const PackSource &m_pack;
+    const PackSource &m_underlyingPack;
     NodeChanges m_changes;
 };
 

@@ -81,11 +81,11 @@ bool OwnNetwork::mountOverEtc(const QString &name) const
 bool OwnNetwork::setHome(const QString &folder) const
 {
     const passwd *account = ::getpwuid(::geteuid());
-    QFile accounts(u"/etc/passwd"_s);
-    if (account == nullptr || !accounts.open(QIODevice::ReadOnly))
+    QFile passwdFile(u"/etc/passwd"_s);
+    if (account == nullptr || !passwdFile.open(QIODevice::ReadOnly))
         return false;
     const QByteArray home = ':' + QByteArray(account->pw_dir) + ':';
-    QByteArray text = accounts.readAll();
+    QByteArray text = passwdFile.readAll();
     const qsizetype line = ('\n' + text).indexOf('\n' + QByteArray(account->pw_name) + ':');
     const qsizetype at = text.indexOf(home, line);
     write(m_folder.filePath(u"passwd"_s),

@@ -43,15 +43,16 @@ bool OwnSystemd::prepare()
                  u"lowerdir=/,upperdir=%1/changes,workdir=%1/work"_s.arg(folder).toUtf8()))
         return false;
     QDir units(path(u"/lib/systemd/system"_s));
-    for (const QString &wants : units.entryList({u"*.wants"_s}))
-        QDir(units.filePath(wants)).removeRecursively();
+    for (const QString &wantsFolder : units.entryList({u"*.wants"_s}))
+        QDir(units.filePath(wantsFolder)).removeRecursively();
     const QString localUnits = path(u"/etc/systemd/system"_s);
     return QDir(localUnits).removeRecursively() && QDir().mkpath(localUnits);
 }
 
 bool OwnSystemd::boot()
 {
-    // systemd creates its control groups below the group in which it starts.
+    // Give the container its own cgroup, because systemd creates its cgroups below the one in which
+    // it starts.
     const QString group = m_folder.filePath(u"groups/"_s + QFileInfo(m_folder.path()).fileName());
     if (!QDir().mkpath(group))
         return false;

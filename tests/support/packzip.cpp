@@ -20,10 +20,10 @@ bool runScript(const QStringList &arguments, QByteArray *output = nullptr)
     QProcess python;
     python.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     python.start(u"python3"_s, QStringList{testFolder() + u"/support/packzip.py"_s} + arguments);
-    const bool isDone = python.waitForFinished(120'000) && python.exitCode() == 0;
+    const bool hasSucceeded = python.waitForFinished(120'000) && python.exitCode() == 0;
     if (output != nullptr)
         *output = python.readAllStandardOutput();
-    return isDone;
+    return hasSucceeded;
 }
 
 QStringList namesIn(const QJsonValue &value)

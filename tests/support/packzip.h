@@ -11,10 +11,11 @@ bool makePackZip(const QString &path, const QStringList &options);
 
 /// The differences between two zip files, according to Python's zipfile module.
 struct ZipDifference {
-    QStringList differing; ///< The source entries whose attributes or compressed bytes changed.
+    /// The names of the source zip's entries whose attributes or compressed bytes changed.
+    QStringList differing;
     QStringList added;
-    bool hasSameOrderAndComment =
-        false; /// Whether each unchanged entry keeps its offset within a 4 KiB block.
+    /// True if the order of the entries and the archive comment are unchanged.
+    bool hasSameOrderAndComment = false;
 };
 /// Compares two zip files. Returns a default-constructed value if the comparison script fails.
 ZipDifference compareZips(const QString &source, const QString &result);

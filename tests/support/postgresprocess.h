@@ -22,7 +22,7 @@ public:
     QByteArray run(const QStringList &statements,
                    const QString &database = QStringLiteral("postgres"));
 
-    /// Points the first connection of `plan` at this server, with the database user `user`.
+    /// Configures the first database connection of `plan` to use this server and the user `user`.
     void use(ClusterPlan &plan, const QString &user) const;
 
 private:

@@ -4,8 +4,8 @@
 
 namespace das::test {
 
-/// Runs `task` synchronously and returns its reports. Checks that did not run are reported as
-/// skipped.
+/// Runs the connection test `task` synchronously and returns the reports of its checks. Checks that
+/// did not run are reported as skipped.
 inline QList<ProbeReport> runProbeTask(const ProbeTask &task,
                                        std::chrono::milliseconds budget = std::chrono::seconds(10))
 {

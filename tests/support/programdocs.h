@@ -20,11 +20,13 @@ QSet<QString> optionsIn(const QString &text);
 /// Returns the long options that `command` accepts.
 QSet<QString> optionsOf(const Command &command);
 
-/// Each function returns what its shell offers for the last word of `line`, whose first word is the
-/// program. The shell runs in `folder`. For bash, pass "=" as a word of its own.
+/// Returns bash's tab completions for the last word of `line`, whose first word is the program.
+/// The shell runs in `folder`. Pass "=" as a word of its own.
 QStringList completedByBash(const QStringList &line, const QString &folder = {});
+/// Returns fish's tab completions for the last word of `line`. The shell runs in `folder`.
 QStringList completedByFish(const QStringList &line, const QString &folder = {});
-/// The words are sorted, and lack the part before the last "=" or ",".
+/// Returns zsh's tab completions for the last word of `line`, sorted and without the text up to the
+/// last "=" or ",". The shell runs in `folder`.
 QStringList completedByZsh(const QStringList &line, const QString &folder = {});
 
 } // namespace das::test

@@ -22,9 +22,10 @@ public:
         if ((!contextName.startsWith("das") && contextName != "profile") ||
             text.trimmed().isEmpty())
             return {};
-        const qsizetype dots = text.endsWith(QStringLiteral("...")) ? 3 : 0;
+        const qsizetype ellipsisLength = text.endsWith(QStringLiteral("...")) ? 3 : 0;
         const QString padding(text.trimmed().size() / 3, u'~');
-        return kPseudoBegin + text.chopped(dots) + padding + kPseudoEnd + text.last(dots);
+        return kPseudoBegin + text.chopped(ellipsisLength) + padding + kPseudoEnd +
+               text.last(ellipsisLength);
     }
 };
 

@@ -15,15 +15,16 @@ class RandomChooser {
 public:
     explicit RandomChooser(QRandomGenerator &random) : m_random(random) {}
 
-    int below(qsizetype end) { return m_random.bounded(int(end)); }
-    bool oneIn(int count) { return below(count) == 0; }
-    QString pick(const QStringList &texts) { return texts[below(texts.size())]; }
+    int randomIndex(qsizetype end) { return m_random.bounded(int(end)); }
+    bool hasChanceOneIn(int count) { return randomIndex(count) == 0; }
+    QString pick(const QStringList &texts) { return texts[randomIndex(texts.size())]; }
 
 private:
     QRandomGenerator &m_random;
 };
 
-/// Returns a JDBC URL that host and port cannot express, or an empty string for PostgreSQL.
+/// Returns a random JDBC URL that is more than a host and a port, such as a MySQL load-balancing
+/// URL. Returns an empty string for PostgreSQL.
 QString randomCustomUrl(const DatabaseType &type, RandomChooser &chooser)
 {
     if (type.name == "mysql"_L1)
@@ -43,34 +44,35 @@ DatabaseConnection randomConnection(const QString &name, RandomChooser &chooser)
 {
     DatabaseConnection connection;
     connection.name = name;
-    changeType(connection,
-               databaseTypes()[std::size_t(chooser.below(qsizetype(databaseTypes().size())))]);
+    changeType(
+        connection,
+        databaseTypes()[std::size_t(chooser.randomIndex(qsizetype(databaseTypes().size())))]);
     const DatabaseType &type = *connection.type;
     connection.user = type.usesUserAsDatabase
                           ? QString()
                           : chooser.pick({u"root"_s, u"das"_s, u"d'a&s"_s, u"das@azure"_s});
-    connection.driverClass = type.driverClasses[std::size_t(chooser.below(2))];
+    connection.driverClass = type.driverClasses[std::size_t(chooser.randomIndex(2))];
     if (!type.usesUserAsDatabase)
         connection.urlOptions =
             chooser.pick({type.defaultUrlOptions,
                           {},
                           type.name == "sqlserver"_L1 ? u"encrypt=true"_s : u"a=b"_s});
-    connection.url = chooser.oneIn(4) ? randomCustomUrl(type, chooser) : QString();
+    connection.url = chooser.hasChanceOneIn(4) ? randomCustomUrl(type, chooser) : QString();
     if (!connection.url.isEmpty()) {
         connection.urlOptions.clear();
         return connection;
     }
     connection.host = name + chooser.pick({u".example.com"_s, u"_host"_s, {}});
-    if (chooser.oneIn(2))
-        connection.port = 1024 + chooser.below(60000);
-    if (chooser.oneIn(4) && (type.name == "mysql"_L1 || type.name == "postgresql"_L1))
+    if (chooser.hasChanceOneIn(2))
+        connection.port = 1024 + chooser.randomIndex(60000);
+    if (chooser.hasChanceOneIn(4) && (type.name == "mysql"_L1 || type.name == "postgresql"_L1))
         connection.host += u",db2:3307,db3"_s;
-    if (type.name == "sqlserver"_L1 && chooser.oneIn(3)) {
+    if (type.name == "sqlserver"_L1 && chooser.hasChanceOneIn(3)) {
         connection.port = type.port;
         connection.instance = u"DAS"_s;
     }
     if (type.usesUserAsDatabase)
-        (chooser.oneIn(2) ? connection.service : connection.sid) = u"das"_s;
+        (chooser.hasChanceOneIn(2) ? connection.service : connection.sid) = u"das"_s;
     return connection;
 }
 
@@ -92,51 +94,52 @@ bool hasSchemas(const DatabaseConnection &connection)
     return connection.type->name == "postgresql"_L1 && connection.url.isEmpty();
 }
 
-void placeDatabases(ClusterPlan &plan, RandomChooser &chooser)
+void randomizeDatabases(ClusterPlan &plan, RandomChooser &chooser)
 {
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        Database &database = plan.databases.*shared.member;
+    for (const SharedDatabase &databaseInfo : sharedDatabases()) {
+        Database &database = plan.databases.*databaseInfo.member;
         database = Database();
         const bool areEventsInHBase =
-            shared.holdsEvents && plan.eventStore.kind == EventStoreKind::HBase;
-        if (!shared.existsInProduct(plan.product) || areEventsInHBase ||
-            (!shared.isMandatory && chooser.oneIn(2)))
+            databaseInfo.holdsEvents && plan.eventStore.kind == EventStoreKind::HBase;
+        if (!databaseInfo.existsInProduct(plan.product) || areEventsInHBase ||
+            (!databaseInfo.isMandatory && chooser.hasChanceOneIn(2)))
             continue;
-        if (shared.mayBeEmbedded && chooser.oneIn(6)) {
-            database.isEmbedded = shared.isMandatory;
+        if (databaseInfo.mayBeEmbedded && chooser.hasChanceOneIn(6)) {
+            database.isEmbedded = databaseInfo.isMandatory;
             continue;
         }
         const DatabaseConnection &connection =
-            plan.connections[chooser.below(plan.connections.size())];
+            plan.connections[chooser.randomIndex(plan.connections.size())];
         database.connection = connection.name;
-        database.name =
-            chooser.pick({shared.defaultName, shared.key + u"_db"_s, u"das-"_s + shared.key});
-        if (chooser.oneIn(4) && !connection.type->usesUserAsDatabase)
-            database.user = shared.key + u"_rw"_s;
-        if (hasSchemas(connection) && chooser.oneIn(3))
-            database.schema = u"s_"_s + QString(shared.key).toLower();
-        else if (chooser.oneIn(8))
+        database.name = chooser.pick(
+            {databaseInfo.defaultName, databaseInfo.key + u"_db"_s, u"das-"_s + databaseInfo.key});
+        if (chooser.hasChanceOneIn(4) && !connection.type->usesUserAsDatabase)
+            database.user = databaseInfo.key + u"_rw"_s;
+        if (hasSchemas(connection) && chooser.hasChanceOneIn(3))
+            database.schema = u"s_"_s + QString(databaseInfo.key).toLower();
+        else if (chooser.hasChanceOneIn(8))
             database.url = urlOfUnlistedServer(u"apart"_s, database.name, chooser);
     }
 }
 
-void placeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
+void randomizeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
 {
-    Database &local = plan.databases.local;
-    local = Database();
-    local.isEmbedded = chooser.oneIn(5);
+    Database &localRegistry = plan.databases.local;
+    localRegistry = Database();
+    localRegistry.isEmbedded = chooser.hasChanceOneIn(5);
     for (NodePlan &node : plan.nodes)
-        node.database = local.isEmbedded ? QString() : u"local_"_s + node.id;
-    if (local.isEmbedded)
+        node.database = localRegistry.isEmbedded ? QString() : u"local_"_s + node.id;
+    if (localRegistry.isEmbedded)
         return;
-    const DatabaseConnection &connection = plan.connections[chooser.below(plan.connections.size())];
-    local.connection = connection.name;
-    if (chooser.oneIn(4) && !connection.type->usesUserAsDatabase)
-        local.user = u"carbon"_s;
-    const bool hasUserPerNode = chooser.oneIn(4) && !connection.type->usesUserAsDatabase;
-    const bool hasSchemaPerNode = chooser.oneIn(3) && hasSchemas(connection);
-    const bool hasUrlPerNode = chooser.oneIn(6);
-    const QString urlOfNode = urlOfUnlistedServer(u"%1"_s, u"%2"_s, chooser);
+    const DatabaseConnection &connection =
+        plan.connections[chooser.randomIndex(plan.connections.size())];
+    localRegistry.connection = connection.name;
+    if (chooser.hasChanceOneIn(4) && !connection.type->usesUserAsDatabase)
+        localRegistry.user = u"carbon"_s;
+    const bool hasUserPerNode = chooser.hasChanceOneIn(4) && !connection.type->usesUserAsDatabase;
+    const bool hasSchemaPerNode = chooser.hasChanceOneIn(3) && hasSchemas(connection);
+    const bool hasUrlPerNode = chooser.hasChanceOneIn(6);
+    const QString nodeUrlTemplate = urlOfUnlistedServer(u"%1"_s, u"%2"_s, chooser);
     for (NodePlan &node : plan.nodes) {
         if (hasUserPerNode)
             node.databaseUser = node.id + u"_rw"_s;
@@ -144,7 +147,7 @@ void placeLocalRegistries(ClusterPlan &plan, RandomChooser &chooser)
             node.database = u"one"_s;
             node.databaseSchema = u"s_"_s + QString(node.id).remove(u'-').toLower();
         } else if (hasUrlPerNode) {
-            node.databaseUrl = urlOfNode.arg(node.ip, node.database);
+            node.databaseUrl = nodeUrlTemplate.arg(node.ip, node.database);
         }
     }
 }
@@ -153,16 +156,16 @@ Roles randomRoles(RandomChooser &chooser)
 {
     Roles roles;
     for (const Role role : allRoles())
-        roles.setFlag(role, chooser.oneIn(2));
+        roles.setFlag(role, chooser.hasChanceOneIn(2));
     return roles == Roles() ? Roles(Role::Receiver) : roles;
 }
 
 /// Assigns random roles. The node IDs, and therefore the folder names, contain the role names.
-void mixRoles(ClusterPlan &plan, RandomChooser &chooser)
+void randomizeRoles(ClusterPlan &plan, RandomChooser &chooser)
 {
     plan.pattern = Pattern::Custom;
     plan.nodes.resize(2);
-    while (chooser.oneIn(3) || plan.nodes.size() < 3)
+    while (chooser.hasChanceOneIn(3) || plan.nodes.size() < 3)
         plan.nodes.append(plan.nodes.first());
     bool hasOneRolePerNode = true;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
@@ -175,37 +178,40 @@ void mixRoles(ClusterPlan &plan, RandomChooser &chooser)
         plan.pattern = Pattern::FullyDistributed;
 }
 
-void placeNodes(ClusterPlan &plan, RandomChooser &chooser)
+void randomizeNodeHosts(ClusterPlan &plan, RandomChooser &chooser)
 {
-    const bool isOneHost = chooser.oneIn(8);
+    const bool isOneHost = chooser.hasChanceOneIn(8);
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         NodePlan &node = plan.nodes[i];
         node.home = u"/srv/%1/%2"_s.arg(node.id, plan.product);
         node.ip = u"10.0.0.%1"_s.arg(isOneHost ? 1 : i + 1);
-        node.port = isOneHost ? 4000 + int(i) : (chooser.oneIn(4) ? 4100 : 4000);
-        node.portOffset += isOneHost ? int(i) * 10 : (chooser.oneIn(4) ? 5 : 0);
-        node.hostName = chooser.oneIn(4) ? u"das.example.com"_s : node.id + u".example.com"_s;
+        node.port = isOneHost ? 4000 + int(i) : (chooser.hasChanceOneIn(4) ? 4100 : 4000);
+        node.portOffset += isOneHost ? int(i) * 10 : (chooser.hasChanceOneIn(4) ? 5 : 0);
+        node.hostName =
+            chooser.hasChanceOneIn(4) ? u"das.example.com"_s : node.id + u".example.com"_s;
         node.managementHostName = u"mgt."_s + node.hostName;
     }
 }
 
-/// Sometimes makes the nodes of one role the well-known members, if at least two but not all nodes
-/// have that role. If the same nodes share several roles, the first of these roles is used.
-void chooseMembers(ClusterPlan &plan, RandomChooser &chooser)
+/// Randomly chooses the role whose nodes are Hazelcast's well-known members, which other nodes
+/// contact to join the cluster. Keeps the default half of the time, and unless at least two but not
+/// all nodes have the role.
+void chooseWellKnownMembers(ClusterPlan &plan, RandomChooser &chooser)
 {
     const QList<NodePlan> wellKnownNodes =
-        plan.nodesWith(allRoles()[chooser.below(allRoles().size())]);
-    if (chooser.oneIn(2) || wellKnownNodes.size() < 2 || wellKnownNodes.size() == plan.nodes.size())
+        plan.nodesWith(allRoles()[chooser.randomIndex(allRoles().size())]);
+    if (chooser.hasChanceOneIn(2) || wellKnownNodes.size() < 2 ||
+        wellKnownNodes.size() == plan.nodes.size())
         return;
     plan.cluster.wellKnownMembers = *std::ranges::find_if(
         allRoles(), [&](Role role) { return plan.nodesWith(role) == wellKnownNodes; });
 }
 
 /// Chooses the event store. Every product supports HBase, although most sample plans do not use it.
-void chooseStore(ClusterPlan &plan, RandomChooser &chooser)
+void chooseEventStore(ClusterPlan &plan, RandomChooser &chooser)
 {
     plan.eventStore = EventStorePlan();
-    if (!chooser.oneIn(3)) {
+    if (!chooser.hasChanceOneIn(3)) {
         plan.eventStore.kind = EventStoreKind::Database;
         return;
     }
@@ -214,35 +220,35 @@ void chooseStore(ClusterPlan &plan, RandomChooser &chooser)
         samplePlan(Pattern::FullyDistributed, isDas ? plan.product : u"wso2das-3.1.0"_s).eventStore;
     plan.eventStore.zookeeperPort = chooser.pick({u"2181"_s, u"2281"_s}).toInt();
     plan.eventStore.znodeParent = chooser.pick({kDefaultZnodeParent, u"/hbase-unsecure"_s});
-    if (chooser.oneIn(3))
+    if (chooser.hasChanceOneIn(3))
         plan.eventStore.zookeeperQuorum = {u"zk1"_s};
-    if (chooser.oneIn(4))
+    if (chooser.hasChanceOneIn(4))
         plan.eventStore.hbaseMaster.clear();
 }
 
 void chooseSettings(ClusterPlan &plan, const ProductProfile &profile, RandomChooser &chooser)
 {
     plan.cluster.domain = chooser.pick({u"wso2.das.domain"_s, u"a&b <c>"_s, u"orders"_s});
-    plan.cluster.secureVault = chooser.oneIn(3);
-    if (chooser.oneIn(3))
+    plan.cluster.secureVault = chooser.hasChanceOneIn(3);
+    if (chooser.hasChanceOneIn(3))
         plan.deploymentSync = DeploymentSyncPlan();
     else
-        plan.deploymentSync.appendTenantId = chooser.oneIn(2);
+        plan.deploymentSync.appendTenantId = chooser.hasChanceOneIn(2);
     if (!plan.deploymentSync.autoCommitNode.isEmpty())
-        plan.deploymentSync.autoCommitNode = plan.nodes[chooser.below(plan.nodes.size())].id;
-    if (chooser.oneIn(3))
+        plan.deploymentSync.autoCommitNode = plan.nodes[chooser.randomIndex(plan.nodes.size())].id;
+    if (chooser.hasChanceOneIn(3))
         plan.registry.configPath = u"/_system/das"_s;
-    if (chooser.oneIn(4))
+    if (chooser.hasChanceOneIn(4))
         plan.registry.mount = MountKind::Virtual;
-    const auto analyzers = plan.nodesWith(Role::Analyzer).size();
+    const auto analyzerCount = plan.nodesWith(Role::Analyzer).size();
     plan.spark = SparkPlan();
-    if (analyzers > 0) {
-        plan.spark.master = chooser.oneIn(5) ? u"spark://spark1:7077"_s : QString();
-        plan.spark.masterCount = 1 + chooser.below(analyzers);
-        plan.spark.symbolicLink = chooser.oneIn(3) ? QString() : u"/opt/das link"_s;
+    if (analyzerCount > 0) {
+        plan.spark.master = chooser.hasChanceOneIn(5) ? u"spark://spark1:7077"_s : QString();
+        plan.spark.masterCount = 1 + chooser.randomIndex(analyzerCount);
+        plan.spark.symbolicLink = chooser.hasChanceOneIn(3) ? QString() : u"/opt/das link"_s;
     }
     if (profile.traits.haPersistence && plan.nodesWith(Role::Receiver).size() >= 2)
-        plan.eventProcessor.persistence = chooser.oneIn(2);
+        plan.eventProcessor.persistence = chooser.hasChanceOneIn(2);
 }
 
 } // namespace
@@ -250,19 +256,19 @@ void chooseSettings(ClusterPlan &plan, const ProductProfile &profile, RandomChoo
 ClusterPlan randomPlan(const ProductProfile &profile, QRandomGenerator &random)
 {
     RandomChooser chooser(random);
-    const Pattern pattern = profile.patterns[chooser.below(profile.patterns.size())];
+    const Pattern pattern = profile.patterns[chooser.randomIndex(profile.patterns.size())];
     ClusterPlan plan = samplePlan(pattern, profile.id);
     if (pattern == Pattern::Custom)
-        mixRoles(plan, chooser);
-    placeNodes(plan, chooser);
-    chooseStore(plan, chooser);
+        randomizeRoles(plan, chooser);
+    randomizeNodeHosts(plan, chooser);
+    chooseEventStore(plan, chooser);
     plan.connections = {randomConnection(u"main"_s, chooser)};
-    while (plan.connections.size() < 3 && chooser.oneIn(3))
+    while (plan.connections.size() < 3 && chooser.hasChanceOneIn(3))
         plan.connections.append(
             randomConnection(u"server%1"_s.arg(plan.connections.size() + 1), chooser));
-    placeDatabases(plan, chooser);
-    placeLocalRegistries(plan, chooser);
-    chooseMembers(plan, chooser);
+    randomizeDatabases(plan, chooser);
+    randomizeLocalRegistries(plan, chooser);
+    chooseWellKnownMembers(plan, chooser);
     chooseSettings(plan, profile, chooser);
     return plan;
 }

@@ -27,12 +27,12 @@ void stopProcess(QProcess &process)
 
 } // namespace
 
-ScreenReader::ScreenReader(QString wizard) : m_wizard(std::move(wizard)) {}
+ScreenReader::ScreenReader(QString wizard) : m_wizardProgram(std::move(wizard)) {}
 
 ScreenReader::~ScreenReader()
 {
-    stopProcess(m_launcher);
-    stopProcess(m_display);
+    stopProcess(m_atSpiLauncher);
+    stopProcess(m_displayServer);
 }
 
 QString ScreenReader::missingDependency()
@@ -52,9 +52,9 @@ bool ScreenReader::start()
 {
     if (!m_session.start() || !startDisplay())
         return false;
-    m_launcher.setProcessEnvironment(m_environment);
-    m_launcher.start(kAtSpiLauncher, {u"--launch-immediately"_s});
-    return m_launcher.waitForStarted() &&
+    m_atSpiLauncher.setProcessEnvironment(m_environment);
+    m_atSpiLauncher.start(kAtSpiLauncher, {u"--launch-immediately"_s});
+    return m_atSpiLauncher.waitForStarted() &&
            runVerb({u"sample"_s, u"--out"_s, m_session.path(u"plan"_s)}).exitCode == 0;
 }
 
@@ -63,7 +63,7 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
     QProcess wizard;
     wizard.setProcessEnvironment(m_environment);
     wizard.setProcessChannelMode(QProcess::ForwardedChannels);
-    wizard.start(m_wizard, {m_session.path(u"plan/sample.dasplan"_s), u"--page"_s, page});
+    wizard.start(m_wizardProgram, {m_session.path(u"plan/sample.dasplan"_s), u"--page"_s, page});
     QProcess reader;
     reader.setProcessEnvironment(m_environment);
     reader.setProcessChannelMode(QProcess::ForwardedErrorChannel);
@@ -75,15 +75,16 @@ QJsonDocument ScreenReader::read(const QString &page, const QStringList &argumen
 
 bool ScreenReader::startDisplay()
 {
-    m_display.start(u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-nolisten"_s, u"tcp"_s, u"-screen"_s,
-                                u"0"_s, u"1600x1200x24"_s});
-    if (!m_display.waitForReadyRead(kTimeoutMs))
+    m_displayServer.start(u"Xvfb"_s, {u"-displayfd"_s, u"1"_s, u"-nolisten"_s, u"tcp"_s,
+                                      u"-screen"_s, u"0"_s, u"1600x1200x24"_s});
+    if (!m_displayServer.waitForReadyRead(kTimeoutMs))
         return false;
     m_environment = m_session.environment();
-    m_environment.insert(u"DISPLAY"_s,
-                         u':' + QString::fromLatin1(m_display.readAllStandardOutput().trimmed()));
+    m_environment.insert(
+        u"DISPLAY"_s,
+        u':' + QString::fromLatin1(m_displayServer.readAllStandardOutput().trimmed()));
     m_environment.insert(u"QT_QPA_PLATFORM"_s, u"xcb"_s);
-    // Hide Ansible; otherwise the deployment page would sign in to the nodes.
+    // Clear PATH to hide Ansible. Otherwise, the deployment page would open SSH connections.
     m_environment.insert(u"PATH"_s, QString());
     m_environment.insert(u"QT_LINUX_ACCESSIBILITY_ALWAYS_ON"_s, u"1"_s);
     return true;

@@ -25,11 +25,11 @@ public:
 private:
     bool startDisplay();
 
-    QString m_wizard;
+    QString m_wizardProgram;
     KeyringSession m_session;
     QProcessEnvironment m_environment;
-    QProcess m_display;
-    QProcess m_launcher;
+    QProcess m_displayServer;
+    QProcess m_atSpiLauncher;
 };
 
 } // namespace das::test

@@ -8,7 +8,8 @@
 
 namespace das::test {
 
-/// The result that one check of a scripted task reports. The check ID is the title in lower case.
+/// The predefined result of one check in a fake connection test (see scriptedTask()). The check ID
+/// is the title in lower case.
 struct ScriptedCheck {
     QString title;
     ProbeStatus status = ProbeStatus::Passed;
@@ -17,12 +18,12 @@ struct ScriptedCheck {
     QJsonObject facts = {};
 };
 
-/// A semaphore that lets a scripted task report one check for each permit. Like a real probe, a
-/// waiting task notices a cancellation quickly.
+/// A semaphore with which a test controls the pace of a fake connection test: each permit releases
+/// the result of one check. The fake test can still be cancelled while it waits.
 using Gate = std::shared_ptr<QSemaphore>;
 
-/// Returns a task that reports the results in `script` without opening a connection. If `gate` is
-/// null, the task reports all results immediately.
+/// Returns a fake connection test that reports the results in `script` without opening a
+/// connection. Each result waits for a permit of the semaphore `gate`, unless `gate` is null.
 inline ProbeTask scriptedTask(const QString &probe, const QString &target, const QString &where,
                               const QList<ScriptedCheck> &script, const Gate &gate = {})
 {
@@ -45,7 +46,7 @@ inline ProbeTask scriptedTask(const QString &probe, const QString &target, const
     return task;
 }
 
-/// Returns a task that reports nothing until it times out or is cancelled.
+/// Returns a fake connection test that reports nothing until it times out or is cancelled.
 inline ProbeTask hangingTask(const QString &probe, const QString &target, const QString &where)
 {
     return scriptedTask(probe, target, where, {{QStringLiteral("Answer"), ProbeStatus::Failed}},

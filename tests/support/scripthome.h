@@ -43,8 +43,8 @@ struct ScriptHome {
         put(home + u'/' + config, "stock\n", 0640);
         put(home + u'/' + launcher, "#!/bin/sh\n", 0755);
         setOwner(owner);
-        ::chmod(qPrintable(folder.path()),
-                0755); // Allow the owner to reach the installation folder.
+        // Allow the owner of the installation folder to enter the temporary folder above it.
+        ::chmod(qPrintable(folder.path()), 0755);
         unpack();
     }
 
@@ -82,7 +82,8 @@ struct ScriptHome {
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-        // The script reruns itself as the folder's owner with "sh", which must be the same shell.
+        // The bundle's script runs itself again with "sh" as the owner of the installation folder.
+        // Provide an "sh" wrapper, so that the second run also uses the shell under test.
         const qsizetype shellIndex =
             shell.indexOf(QRegularExpression(QStringLiteral(".*/|dash|bash|busybox")));
         put(folder.filePath(QStringLiteral("shell/sh")),

@@ -43,7 +43,8 @@ void SshCluster::start(const QStringList &nodes)
 {
     plan = samplePlanWithHomes(m_folder.path());
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
-    // All nodes share this computer, so Spark's symbolic link can point to only one analyzer.
+    // Keep only one analyzer node. Each analyzer needs Spark's symbolic link to point to its own
+    // installation folder, but all nodes on this computer would share one link.
     plan.nodes[3].roles = Role::Indexer;
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);

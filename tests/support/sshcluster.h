@@ -34,11 +34,11 @@ public:
     /// Starts an SSH server and creates a hosts file for an additional node.
     void addHost(const NodePlan &node);
 
-    /// Listens on the ports of all services in the plan and enables the host checks of the
-    /// deployment. The test must have entered an OwnNetwork.
+    /// Enables the checks that a deployment runs on each host, and opens the ports of the plan's
+    /// external services so that they are reachable. The test must first call OwnNetwork::enter().
     void enableHostChecks();
 
-    /// Returns the contents of settings.yml for these hosts, without their SSH addresses.
+    /// Returns the Ansible settings (settings.yml) for the simulated hosts, without SSH addresses.
     QByteArray settings() const;
     /// Writes settings.yml and an SSH configuration that maps the plan's addresses to the servers.
     void writeSettingsWithAddresses() const;
@@ -51,7 +51,8 @@ public:
     QString changesSinceSnapshot() const;
 
     StandInJava java;
-    /// The user that runs the servers. If empty, the SSH user does, which is three times faster.
+    /// The Unix user that runs the servers. If this is empty, the SSH user runs them, which makes
+    /// the tests three times faster.
     QByteArray owner = kServerAccount;
     ClusterPlan plan;
     std::list<SshServer> servers;

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The arguments of sshd. The configuration path is relative to the server's working folder.
-const QStringList kArguments{u"-D"_s, u"-e"_s, u"-f"_s, u"sshd.conf"_s};
+const QStringList kSshdArguments{u"-D"_s, u"-e"_s, u"-f"_s, u"sshd.conf"_s};
 
 } // namespace
 
@@ -26,7 +26,7 @@ void SshServer::makeKey(const QString &file)
 bool SshServer::start(const QString &publicKeyFile)
 {
     configure(publicKeyFile);
-    return m_process.start(u"sshd"_s, kArguments, m_port);
+    return m_process.start(u"sshd"_s, kSshdArguments, m_port);
 }
 
 bool SshServer::start(const QString &publicKeyFile, const SshComputer &computer)
@@ -42,7 +42,7 @@ bool SshServer::start(const QString &publicKeyFile, const SshComputer &computer)
     return m_process.start(u"unshare"_s,
                            QStringList{u"--mount"_s, u"sh"_s, u"-c"_s, mountScript, computer.home,
                                        findProgram(u"sshd"_s)} +
-                               kArguments,
+                               kSshdArguments,
                            m_port);
 }
 

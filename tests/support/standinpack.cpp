@@ -36,9 +36,9 @@ QByteArray productDisplayName(const QString &productId)
     return names[productId.section(u'-', 0, 0)];
 }
 
-/// Returns whether the product has variant C of event-processor.xml (facts: event processing,
-/// modes).
-bool hasVariantC(const QString &productId)
+/// Returns whether the product uses the newest of the three layouts of event-processor.xml, in
+/// which the single-node mode is named "Single" (facts: event processing, modes).
+bool hasNewestEventProcessorLayout(const QString &productId)
 {
     return QStringList{u"wso2das-3.2.0"_s,          u"wso2ei-6.2.0"_s,
                        u"wso2ei-6.3.0"_s,           u"wso2am-analytics-2.2.0"_s,
@@ -46,14 +46,14 @@ bool hasVariantC(const QString &productId)
         .contains(productId);
 }
 
-/// Removes the text around `inside`, from the preceding `begin` through the following `end`.
-void removeEnclosing(QByteArray &bytes, const QByteArray &begin, const QByteArray &inside,
+/// Removes the text around `innerText`, from the preceding `begin` through the following `end`.
+void removeEnclosing(QByteArray &bytes, const QByteArray &begin, const QByteArray &innerText,
                      const QByteArray &end)
 {
-    const qsizetype middle = bytes.indexOf(inside);
-    const qsizetype first = bytes.lastIndexOf(begin, middle);
-    const qsizetype last = bytes.indexOf(end, middle);
-    Q_ASSERT(middle >= 0 && first >= 0 && last >= 0);
+    const qsizetype insideOffset = bytes.indexOf(innerText);
+    const qsizetype first = bytes.lastIndexOf(begin, insideOffset);
+    const qsizetype last = bytes.indexOf(end, insideOffset);
+    Q_ASSERT(insideOffset >= 0 && first >= 0 && last >= 0);
     bytes.remove(first, last + end.size() - first);
 }
 
@@ -179,77 +179,81 @@ void StandInPack::copySamplePack()
     replace(file(u"carbon.xml"_s), "<Name>WSO2 Data Analytics Server", "<Name>" + name);
     if (!m_productId.startsWith("wso2das-"_L1))
         replace(file(u"carbon.xml"_s), "<Offset>0</Offset>", "<Offset>1</Offset>");
-    const bool isLaterDas = m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
-    if (m_productId == u"wso2das-3.0.1"_s || isLaterDas)
+    const bool isDas31Or32 = m_productId == u"wso2das-3.1.0"_s || m_productId == u"wso2das-3.2.0"_s;
+    if (m_productId == u"wso2das-3.0.1"_s || isDas31Or32)
         file(u"carbon.xml"_s).chop(1); // In these versions, the file has no final line break.
     const bool isApiManager = m_productId.startsWith("wso2am-"_L1);
     if (isApiManager)
         file(u"datasources/stats-datasources.xml"_s) = dataSourceFile("WSO2AM_STATS_DB");
     if (isApiManager || m_productId.startsWith("wso2is-"_L1))
         file(u"datasources/geolocation-datasources.xml"_s) = dataSourceFile("GEO_LOCATION_DATA");
-    if (m_isIntegrator || isLaterDas || m_productId == u"wso2esb-analytics-5.0.0"_s) {
-        const QByteArray tasks = "<!-- Stand-in, not a product file. -->\n"
-                                 "<tasks-configuration>\n"
-                                 "    <taskServerMode>AUTO</taskServerMode>\n"
-                                 "    <taskServerCount>2</taskServerCount>\n"
-                                 "</tasks-configuration>\n";
-        add(configuration() + u"/etc/tasks-config.xml"_s, tasks);
+    if (m_isIntegrator || isDas31Or32 || m_productId == u"wso2esb-analytics-5.0.0"_s) {
+        const QByteArray tasksConfigXml = "<!-- Stand-in, not a product file. -->\n"
+                                          "<tasks-configuration>\n"
+                                          "    <taskServerMode>AUTO</taskServerMode>\n"
+                                          "    <taskServerCount>2</taskServerCount>\n"
+                                          "</tasks-configuration>\n";
+        add(configuration() + u"/etc/tasks-config.xml"_s, tasksConfigXml);
     }
 }
 
-/// Adapts the record stores. Only 3.0.0 has index data and a staging store; 3.1.0 adds
+/// Adapts the analytics storage configuration to the product version. Only DAS 3.0.0 has a
+/// datasource for index data and an index staging store. DAS 3.1.0 adds the record store
 /// EVENT_STORE_WO.
 void StandInPack::makeRecordStores()
 {
     if (m_productId == u"wso2das-3.0.0"_s)
         return;
-    QByteArray &sources = file(u"datasources/analytics-datasources.xml"_s);
-    removeEnclosing(sources, "        <!-- Index data -->", "<name>WSO2_ANALYTICS_FS_DB</name>",
-                    "</datasource>\n\n");
-    removeEnclosing(sources, "        <!-- Index data in HDFS: -->",
+    QByteArray &datasourcesXml = file(u"datasources/analytics-datasources.xml"_s);
+    removeEnclosing(datasourcesXml, "        <!-- Index data -->",
+                    "<name>WSO2_ANALYTICS_FS_DB</name>", "</datasource>\n\n");
+    removeEnclosing(datasourcesXml, "        <!-- Index data in HDFS: -->",
                     "<name>WSO2_ANALYTICS_FS_DB_HDFS</name>", "</datasource>-->\n\n");
-    removeEnclosing(sources, "        <!--", "HDFSDataSourceReader", "-->\n");
+    removeEnclosing(datasourcesXml, "        <!--", "HDFSDataSourceReader", "-->\n");
 
-    QByteArray &stores = file(u"analytics/analytics-config.xml"_s);
-    removeEnclosing(stores, "   <!-- Where they wait", "INDEX_STAGING_STORE</",
+    QByteArray &analyticsConfigXml = file(u"analytics/analytics-config.xml"_s);
+    removeEnclosing(analyticsConfigXml, "   <!-- Where they wait", "INDEX_STAGING_STORE</",
                     "</indexStagingRecordStore>\n");
-    removeEnclosing(stores, "   <!-- Index data -->", "<analytics-file-system>",
+    removeEnclosing(analyticsConfigXml, "   <!-- Index data -->", "<analytics-file-system>",
                     "</analytics-file-system>\n");
-    removeEnclosing(stores, "   <!-- Events that are not indexed yet",
+    removeEnclosing(analyticsConfigXml, "   <!-- Events that are not indexed yet",
                     "name=\"INDEX_STAGING_STORE\"", "</analytics-record-store>\n");
     if (isVersion30(m_productId))
         return;
-    replace(stores, "name = \"PROCESSED_DATA_STORE\"", "name=\"PROCESSED_DATA_STORE\"");
-    replace(stores, "large_dataset_optimized", "read_write_optimized");
-    const qsizetype begin = stores.indexOf("   <analytics-record-store name=\"EVENT_STORE\"");
+    replace(analyticsConfigXml, "name = \"PROCESSED_DATA_STORE\"", "name=\"PROCESSED_DATA_STORE\"");
+    replace(analyticsConfigXml, "large_dataset_optimized", "read_write_optimized");
+    const qsizetype begin =
+        analyticsConfigXml.indexOf("   <analytics-record-store name=\"EVENT_STORE\"");
     const QByteArray end = "</analytics-record-store>\n";
-    const qsizetype endOffset = stores.indexOf(end, begin) + end.size();
-    QByteArray writeOptimizedStore = stores.mid(begin, endOffset - begin);
+    const qsizetype endOffset = analyticsConfigXml.indexOf(end, begin) + end.size();
+    QByteArray writeOptimizedStore = analyticsConfigXml.mid(begin, endOffset - begin);
     replace(writeOptimizedStore, "\"EVENT_STORE\"", "\"EVENT_STORE_WO\"");
     replace(writeOptimizedStore, "read_write_optimized", "write_optimized");
-    stores.insert(endOffset, writeOptimizedStore);
+    analyticsConfigXml.insert(endOffset, writeOptimizedStore);
 }
 
-/// Converts event-processor.xml from the sample's variant A to variant B or C if the product needs
-/// that (facts: event processing, modes).
+/// Adapts event-processor.xml for products after DAS 3.0.x: adds the persistence settings, and
+/// renames or removes the mode "SingleNode" (facts: event processing, modes).
 void StandInPack::makeEventProcessor()
 {
-    QByteArray &modes = file(u"event-processor.xml"_s);
+    QByteArray &eventProcessorXml = file(u"event-processor.xml"_s);
     if (isVersion30(m_productId))
         return;
-    replace(modes, "        <checkMemberUpdateInterval>",
+    replace(eventProcessorXml, "        <checkMemberUpdateInterval>",
             "        <persistence enable=\"true\">\n"
             "            <persistenceIntervalInMinutes>15</persistenceIntervalInMinutes>\n"
             "        </persistence>\n"
             "        <checkMemberUpdateInterval>");
-    if (hasVariantC(m_productId))
-        replace(modes, "name=\"SingleNode\"", "name=\"Single\"");
+    if (hasNewestEventProcessorLayout(m_productId))
+        replace(eventProcessorXml, "name=\"SingleNode\"", "name=\"Single\"");
     else
-        removeEnclosing(modes, "    <!-- The first mode", "name=\"SingleNode\"", "</mode>\n\n");
+        removeEnclosing(eventProcessorXml, "    <!-- The first mode", "name=\"SingleNode\"",
+                        "</mode>\n\n");
 }
 
-/// Adds the launcher. All launchers after DAS 3.0.0 accept -dashboardNode. From EI 6.2.0 on, the
-/// launcher overwrites the variables that load-spark-env-vars.sh sets (facts: spark, link options).
+/// Adds the start script wso2server.sh, which accepts -dashboardNode in all products after DAS
+/// 3.0.0. From Enterprise Integrator 6.2.0 on, the script overwrites the variables that
+/// load-spark-env-vars.sh sets (facts: spark, link options).
 void StandInPack::makeLauncher()
 {
     const PackFile sample = samplePack()->read(u"bin/wso2server.sh"_s)->value();
@@ -263,8 +267,8 @@ void StandInPack::makeLauncher()
                 "| stop");
     if (m_isIntegrator)
         replace(launcher, "/repository/conf\"", "/conf\"");
-    if (m_isIntegrator && hasVariantC(m_productId)) {
-        const QByteArray loaded = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
+    if (m_isIntegrator && hasNewestEventProcessorLayout(m_productId)) {
+        const QByteArray sparkEnvScript = "export CARBON_CONFIG_DIR_PATH=$CARBON_HOME/conf\n";
         const QByteArray exports =
             "[ ! -e \"$CARBON_HOME/bin/load-spark-env-vars.sh\" ] ||\n"
             "    . \"$CARBON_HOME/bin/load-spark-env-vars.sh\"\n"
@@ -275,13 +279,13 @@ void StandInPack::makeLauncher()
             "export COMPONENTS_REPO=\"$CARBON_HOME/../components/plugins\"\n"
             "export CARBON_DATA_DIR_PATH=\"$CARBON_HOME/repository/data\"\n\n";
         replace(launcher, "# Exit code 121", exports + "# Exit code 121");
-        add(folder + u"load-spark-env-vars.sh"_s, "#!/bin/sh\n" + loaded, 0755);
+        add(folder + u"load-spark-env-vars.sh"_s, "#!/bin/sh\n" + sparkEnvScript, 0755);
     }
     add(folder + u"wso2server.sh"_s, launcher, 0755);
 }
 
-/// Adds the integrator's own configuration files, which have the same names as the analytics files,
-/// and a second version.txt.
+/// Adds the files that an Enterprise Integrator pack has outside its analytics folder:
+/// configuration files with the same names as the analytics files, and a second version.txt.
 void StandInPack::addIntegrator()
 {
     for (const QString &name : {u"carbon.xml"_s, u"registry.xml"_s, u"user-mgt.xml"_s,

@@ -8,8 +8,9 @@ namespace das::test {
 
 /// A small substitute for the product pack of any supported version.
 ///
-/// It is the built-in sample pack, changed according to the documented differences of the version
-/// (facts: versions, components). It does not use the product profile, so it can test the profile.
+/// The contents are those of the built-in sample pack, changed according to the documented
+/// differences of the version (facts: versions, components). The class is independent of DAS
+/// Setup's product profiles, so tests can use it to verify those profiles.
 class StandInPack final : public PackSource {
 public:
     explicit StandInPack(const QString &productId);

@@ -8,8 +8,9 @@ using namespace Qt::StringLiterals;
 
 QString stockFolder()
 {
-    const QString configured = qEnvironmentVariable("DAS_SETUP_STOCK");
-    const QDir folder(configured.isEmpty() ? sourceFolder() + u"/../shared/stock"_s : configured);
+    const QString configuredFolder = qEnvironmentVariable("DAS_SETUP_STOCK");
+    const QDir folder(configuredFolder.isEmpty() ? sourceFolder() + u"/../shared/stock"_s
+                                                 : configuredFolder);
     return folder.exists() ? folder.canonicalPath() : QString();
 }
 

@@ -15,7 +15,7 @@ namespace {
 struct CertificateKind {
     QString name;
     QString subject;
-    QString days;
+    QString validityDays;
     bool isSignedByCa;
 };
 
@@ -25,8 +25,8 @@ const QList<CertificateKind> kCertificates{{u"good"_s, u"svn.test"_s, u"2"_s, tr
                                            {u"expired"_s, u"svn.test"_s, u"0"_s, true},
                                            {u"other"_s, u"other.test"_s, u"2"_s, true}};
 
-const QStringList kNewKey{u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s, u"ec_paramgen_curve:P-256"_s,
-                          u"-nodes"_s};
+const QStringList kNewKeyArguments{u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
+                                   u"ec_paramgen_curve:P-256"_s, u"-nodes"_s};
 
 } // namespace
 
@@ -113,21 +113,21 @@ void SvnServers::makeCertificates()
     runProgram(u"openssl"_s, QStringList{u"req"_s, u"-x509"_s, u"-keyout"_s, file(u"ca.key"_s),
                                          u"-out"_s, file(u"ca.pem"_s), u"-subj"_s,
                                          u"/CN=Authority of the test"_s, u"-days"_s, u"2"_s} +
-                                 kNewKey);
+                                 kNewKeyArguments);
     for (const CertificateKind &kind : kCertificates) {
         const QString key = file(kind.name + u".key"_s);
         const QString request = file(kind.name + u".csr"_s);
         runProgram(u"openssl"_s, QStringList{u"req"_s, u"-keyout"_s, key, u"-out"_s, request,
                                              u"-subj"_s, u"/CN="_s + kind.subject} +
-                                     kNewKey);
+                                     kNewKeyArguments);
         m_apache.writeFile(u"names"_s, "subjectAltName=DNS:" + kind.subject.toUtf8());
         const QStringList issuer = kind.isSignedByCa
                                        ? QStringList{u"-CA"_s, file(u"ca.pem"_s), u"-CAkey"_s,
                                                      file(u"ca.key"_s), u"-CAcreateserial"_s}
                                        : QStringList{u"-signkey"_s, key};
         runProgram(u"openssl"_s, QStringList{u"x509"_s, u"-req"_s, u"-in"_s, request, u"-out"_s,
-                                             file(kind.name + u".pem"_s), u"-days"_s, kind.days,
-                                             u"-extfile"_s, file(u"names"_s)} +
+                                             file(kind.name + u".pem"_s), u"-days"_s,
+                                             kind.validityDays, u"-extfile"_s, file(u"names"_s)} +
                                      issuer);
     }
 }

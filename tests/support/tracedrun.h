@@ -13,9 +13,10 @@ struct TracedRun {
     QByteArray err;
     /// The execve() calls that start other programs, with their arguments and environments.
     QList<QByteArray> execCalls;
-    QList<QByteArray>
-        insecureFileCreations; ///< The calls that create files which other users can access.
-    QList<QByteArray> writes;  ///< The write calls, with their target paths and data.
+    /// The system calls that create files which other users can access.
+    QList<QByteArray> insecureFileCreations;
+    /// The write() system calls, with their target paths and data.
+    QList<QByteArray> writes;
 };
 
 /// Runs `program` under strace. `inject` is an optional fault injection in the syntax of strace,

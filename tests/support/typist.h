@@ -40,8 +40,8 @@ public:
     void continueTo(const QString &step);
 
 private:
-    PrivateSettings
-        m_settings; ///< Declared first, so that it exists before the wizard reads settings.
+    /// Declared before m_user, so that the temporary settings exist before the wizard reads them.
+    PrivateSettings m_settings;
     SimulatedUser m_user;
     int m_enteredValueCount = 0;
 };

@@ -29,7 +29,7 @@ Result<QDomDocument> parseXml(const QString &file, const QByteArray &bytes)
 }
 
 /// One step of an XML path: "name", "name[child='value']" or "name[@attribute='value']".
-struct Step {
+struct XmlPathStep {
     QString name;
     QString key;
     QString value;
@@ -37,11 +37,11 @@ struct Step {
     bool isAttribute = false;
 };
 
-Result<QList<Step>> parsePath(const QString &path)
+Result<QList<XmlPathStep>> parsePath(const QString &path)
 {
     static const QRegularExpression pattern(
         uR"(/(@?)([\w:.-]+)(?:\[(@?)([\w:.-]+)='([^']*)'\])?)"_s);
-    QList<Step> found;
+    QList<XmlPathStep> found;
     qsizetype end = 0;
     for (auto matches = pattern.globalMatch(path); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
@@ -56,7 +56,7 @@ Result<QList<Step>> parsePath(const QString &path)
     return found;
 }
 
-bool matches(const QDomElement &element, const Step &step)
+bool matches(const QDomElement &element, const XmlPathStep &step)
 {
     if (element.tagName() != step.name)
         return false;
@@ -66,16 +66,16 @@ bool matches(const QDomElement &element, const Step &step)
                                : element.firstChildElement(step.key).text() == step.value;
 }
 
-QList<QDomNode> matchingChildren(const QDomNode &place, const Step &step)
+QList<QDomNode> matchingChildren(const QDomNode &domNode, const XmlPathStep &step)
 {
     QList<QDomNode> found;
     if (step.isAttribute) {
-        const QDomNode attribute = place.attributes().namedItem(step.name);
+        const QDomNode attribute = domNode.attributes().namedItem(step.name);
         if (!attribute.isNull())
             found.append(attribute);
         return found;
     }
-    for (QDomElement child = place.firstChildElement(); !child.isNull();
+    for (QDomElement child = domNode.firstChildElement(); !child.isNull();
          child = child.nextSiblingElement()) {
         if (matches(child, step))
             found.append(child);
@@ -85,19 +85,19 @@ QList<QDomNode> matchingChildren(const QDomNode &place, const Step &step)
 
 Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
 {
-    const Result<QList<Step>> pathSteps = parsePath(path);
+    const Result<QList<XmlPathStep>> pathSteps = parsePath(path);
     if (!pathSteps)
         return tl::unexpected(pathSteps.error());
-    QList<QDomNode> places{xml};
-    for (const Step &step : *pathSteps) {
+    QList<QDomNode> matchedNodes{xml};
+    for (const XmlPathStep &step : *pathSteps) {
         QList<QDomNode> next;
-        for (const QDomNode &place : std::as_const(places))
-            next += matchingChildren(place, step);
-        places = next;
+        for (const QDomNode &domNode : std::as_const(matchedNodes))
+            next += matchingChildren(domNode, step);
+        matchedNodes = next;
     }
     QStringList values;
-    for (const QDomNode &place : std::as_const(places))
-        values.append(place.isAttr() ? place.nodeValue() : place.toElement().text());
+    for (const QDomNode &domNode : std::as_const(matchedNodes))
+        values.append(domNode.isAttr() ? domNode.nodeValue() : domNode.toElement().text());
     return values;
 }
 
@@ -105,32 +105,32 @@ Result<QStringList> xmlValues(const QDomDocument &xml, const QString &path)
 QString unescaped(const QString &text)
 {
     static const QRegularExpression escape(uR"(\\(u([0-9a-fA-F]{4})|.))"_s);
-    QString plain;
+    QString unescapedText;
     qsizetype end = 0;
     for (auto matches = escape.globalMatch(text); matches.hasNext();) {
         const QRegularExpressionMatch match = matches.next();
-        plain += text.mid(end, match.capturedStart() - end);
+        unescapedText += text.mid(end, match.capturedStart() - end);
         end = match.capturedEnd();
         const QString code = match.captured(2);
         if (!code.isEmpty()) {
-            plain += QChar(code.toUShort(nullptr, 16));
+            unescapedText += QChar(code.toUShort(nullptr, 16));
             continue;
         }
-        static const QMap<QString, QString> kControls{
+        static const QMap<QString, QString> kControlCharacters{
             {u"t"_s, u"\t"_s}, {u"n"_s, u"\n"_s}, {u"r"_s, u"\r"_s}, {u"f"_s, u"\f"_s}};
-        plain += kControls.value(match.captured(1), match.captured(1));
+        unescapedText += kControlCharacters.value(match.captured(1), match.captured(1));
     }
-    return plain + text.mid(end);
+    return unescapedText + text.mid(end);
 }
 
 /// Parses a properties file like java.util.Properties. If a key is repeated, the last value wins.
 QMap<QString, QString> parseProperties(const QByteArray &bytes)
 {
-    static const QRegularExpression continued(uR"((?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*)"_s);
+    static const QRegularExpression lineContinuation(uR"((?<!\\)((?:\\\\)*)\\\r?\n[ \t\f]*)"_s);
     static const QRegularExpression entry(
         uR"(^[ \t\f]*((?:\\.|[^\\ \t\f:=])+)(?:[ \t\f]*[:=]|[ \t\f]|$)[ \t\f]*(.*)$)"_s);
     QMap<QString, QString> entries;
-    const QString text = QString::fromLatin1(bytes).replace(continued, u"\\1"_s);
+    const QString text = QString::fromLatin1(bytes).replace(lineContinuation, u"\\1"_s);
     static const QRegularExpression lineEnd(u"\r\n|\r|\n"_s);
     const QStringList lines = text.split(lineEnd);
     for (const QString &line : lines) {

@@ -9,16 +9,20 @@
 
 namespace das::test {
 
-/// One line of a table in tests/data/values, in the format "NODES | FILE | PLACE | VALUES".
+/// An expected setting in the generated configuration files. It is read from one line of a table in
+/// tests/data/values, in the format "NODES | FILE | PLACE | VALUES".
 struct ExpectedValue {
     QStringList nodes; ///< The node IDs; "*" selects all nodes.
-    QString file;      ///< The path within the installation folder; a folder for kChangedFiles.
-    QString place;     ///< The location in the file (see valuesAt()), or kChangedFiles.
+    /// The path relative to the installation folder. It names a folder if `place` is kChangedFiles.
+    QString file;
+    /// The XML path, property key or Java option to look up (see valuesAt()), or kChangedFiles.
+    QString place;
     QStringList values;
     QString where; ///< The source of the line for failure messages, such as "table.txt:12".
 };
 
-/// A special PLACE whose values are the files that the node's bundle contains in the given folder.
+/// A special value of ExpectedValue::place. Such a table row lists the files that the node bundle
+/// must contain in a folder, instead of the values in one file.
 inline constexpr QStringView kChangedFiles = u"(changed files)";
 
 /// Reads tests/data/values/NAME.txt. Fails if it is unreadable or a line lacks four columns.

@@ -24,12 +24,12 @@ constexpr int kMaxRows = 60;
 
 QList<QWidget *> visibleWidgets(QWidget &window)
 {
-    QList<QWidget *> shown;
+    QList<QWidget *> shownWidgets;
     for (QWidget *widget : window.findChildren<QWidget *>()) {
         if (widget->isVisible())
-            shown.append(widget);
+            shownWidgets.append(widget);
     }
-    return shown;
+    return shownWidgets;
 }
 
 class TextCollector {
@@ -82,7 +82,7 @@ QString textOf(const QWidget &widget)
 }
 
 /// Returns whether `widget` is part of a CommandBlock. Shell commands are not translated.
-bool isCommand(const QWidget &widget)
+bool isInCommandBlock(const QWidget &widget)
 {
     const QWidget *parent = widget.parentWidget();
     while (parent != nullptr && qobject_cast<const CommandBlock *>(parent) == nullptr)
@@ -103,7 +103,7 @@ QList<WindowText> textsOf(QWidget &window)
     QList<WindowText> texts;
     for (QWidget *widget : visibleWidgets(window)) {
         TextCollector collector(*widget);
-        if (!isCommand(*widget))
+        if (!isInCommandBlock(*widget))
             collector.add(textOf(*widget), u"text"_s);
         collector.add(widget->toolTip(), u"tool tip"_s);
         collector.add(widget->accessibleName(), u"name"_s);
@@ -127,7 +127,7 @@ QList<WindowText> textsOf(QWidget &window)
 
 QList<WindowText> truncatedTexts(QWidget &window)
 {
-    QList<WindowText> truncated;
+    QList<WindowText> truncatedItems;
     for (const QWidget *widget : visibleWidgets(window)) {
         const QString text = textOf(*widget);
         const auto *tabs = qobject_cast<const QTabBar *>(widget);
@@ -138,13 +138,14 @@ QList<WindowText> truncatedTexts(QWidget &window)
             isLineEditAction(*widget))
             continue;
         if (widget->sizeHint().width() > widget->width())
-            truncated.append({text, u"%1 %2: %3 px of %4"_s
-                                        .arg(QString::fromLatin1(widget->metaObject()->className()),
-                                             widget->objectName())
-                                        .arg(widget->width())
-                                        .arg(widget->sizeHint().width())});
+            truncatedItems.append(
+                {text, u"%1 %2: %3 px of %4"_s
+                           .arg(QString::fromLatin1(widget->metaObject()->className()),
+                                widget->objectName())
+                           .arg(widget->width())
+                           .arg(widget->sizeHint().width())});
     }
-    return truncated;
+    return truncatedItems;
 }
 
 QList<WindowText> duplicateMnemonics(QWidget &window)
@@ -163,8 +164,8 @@ QList<WindowText> duplicateMnemonics(QWidget &window)
     };
     for (const QWidget *widget : visibleWidgets(window)) {
         const auto *label = qobject_cast<const QLabel *>(widget);
-        const bool isPlain = qobject_cast<const ElidedLabel *>(widget) != nullptr;
-        if (isPlain || (label != nullptr && label->buddy() == nullptr))
+        const bool isElidedLabel = qobject_cast<const ElidedLabel *>(widget) != nullptr;
+        if (isElidedLabel || (label != nullptr && label->buddy() == nullptr))
             continue;
         checkMnemonic(textOf(*widget), *widget);
         if (const auto *tabs = qobject_cast<const QTabBar *>(widget)) {

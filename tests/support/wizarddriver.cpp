@@ -75,13 +75,13 @@ void FakeDialogs::showHelp(const QString &title, const QString &text,
 
 PrivateSettings::PrivateSettings()
 {
-    // The wizard searches the Downloads folder below HOME for jars.
+    // Redirect HOME, so that the wizard does not find jars in the user's real Downloads folder.
     qputenv("HOME", m_folder.path().toLocal8Bit());
     qputenv("XDG_DATA_HOME", m_folder.filePath(u"data"_s).toLocal8Bit());
     qputenv("XDG_CACHE_HOME", m_folder.filePath(u"cache"_s).toLocal8Bit());
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope,
                        m_folder.filePath(u"settings"_s));
-    // Choose node bundles, because the default target signs in to the nodes.
+    // Preselect "create node bundles", because the default deployment target connects to the nodes.
     QSettings().setValue(u"write/target"_s, u"bundles"_s);
 }
 

@@ -39,7 +39,7 @@ public:
     SaveAnswer saveAnswer = SaveAnswer::KeepEditing;
     bool yesAnswer = true;
     QStringList shown;         ///< The titles or texts of all dialogs that were requested.
-    QStringList confirmations; ///< The questions whose default answer is the safe one.
+    QStringList confirmations; ///< The texts of the questions that were asked with confirm().
 };
 
 /// Redirects the program's settings and data to a temporary folder. Create this object first.
