@@ -2,7 +2,7 @@
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON) # Packaging must not build the tests.
 set(desktop ${CMAKE_CURRENT_SOURCE_DIR}/desktop)
 
-# The programs use the libraries of the system.
+# The installed programs use the system's shared libraries, so they need no RPATH.
 set_target_properties(das-setup das-setup-wizard PROPERTIES INSTALL_RPATH "")
 
 # das_install_gz(FOLDER COMPONENT FILE...) installs gzip-compressed copies of the files into FOLDER. The copies contain

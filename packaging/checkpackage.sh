@@ -4,14 +4,15 @@
 set -eu
 cd "$(dirname "$0")/.."
 
-# Two lintian tags do not apply. The packages are not uploaded to Debian's archive, so there is no bug to close. Their only
-# Java class is a private helper beside das-sql, so it needs no jar.
+# Two lintian warnings are suppressed. The changelog closes no Debian bug, because the packages are not uploaded to
+# Debian's archive. The Java class of the das-sql helper is not in a jar, because it is private to that helper.
 lintian --allow-root --fail-on error,warning \
     --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode build/release/packages/*.deb
 
 # Control flow protection is not checked, because Debian's C runtime start files are built without it.
 hardening-check --nocfprotection build/release/app/das-setup build/release/app/das-setup-wizard
-# das-sql has no fortified calls: its only candidate reads one byte, and the compiler proves that this byte fits.
+# The _FORTIFY_SOURCE check is skipped for das-sql. The compiler proves its only buffer access safe, so it emits no
+# fortified calls.
 hardening-check --nocfprotection --nofortify build/release/libexec/das-setup/das-sql
 
 version=$(dpkg-deb -f build/release/packages/das-setup_*.deb Version)

@@ -37,7 +37,7 @@ chmod 755 "$root/usr/sbin/policy-rc.d"
 echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/fast"
 mkdir "$root/ccache"
 
-# All mounts and processes of the temporary system end together with these namespaces.
+# Run the temporary Debian system in its own namespaces, so that none of its mounts or processes outlive this script.
 # shellcheck disable=SC2016 # The inner shell expands the variables.
 unshare --mount --pid --fork --kill-child sh -euc '
     root=$1
