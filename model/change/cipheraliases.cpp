@@ -28,7 +28,9 @@ const QString kUserStorePropertyXPath = u"//UserManager/Realm/UserStoreManager/P
 struct CipherAlias {
     QString name;
     int line = 0;
-    QString file; ///< The path of the XML file, relative to the analytics server's folder.
+    /// The path of the XML file, relative to the folder that contains the DAS server's
+    /// "repository".
+    QString file;
     QString xpath;
     QString attribute; ///< The attribute that holds the password, or empty for element text.
 };
@@ -37,9 +39,9 @@ struct CipherAlias {
 Result<std::optional<QByteArray>>
 contentsAfterChanges(const PackSource &pack, const NodeChanges &changes, const QString &path)
 {
-    const auto changed = std::ranges::find(changes.files, path, &FileChange::path);
-    if (changed != changes.files.end())
-        return changed->after;
+    const auto changedFile = std::ranges::find(changes.files, path, &FileChange::path);
+    if (changedFile != changes.files.end())
+        return changedFile->after;
     return pack.read(path).map([](const std::optional<PackFile> &file) {
         return file ? std::optional(file->bytes) : std::nullopt;
     });
@@ -154,8 +156,8 @@ private:
     QHash<QString, std::shared_ptr<pugi::xml_document>> m_documents;
 };
 
-/// Returns true if the XPath only descends through child elements. The products use no other kind,
-/// and other kinds are not evaluated because their cost is unbounded.
+/// Returns true if the XPath only descends through child elements, as in "//Server/Security". Other
+/// XPaths are rejected because evaluating them may take unlimited time.
 bool isSimpleXPath(const QString &xpath)
 {
     return xpath.lastIndexOf("//"_L1) == 0 && !xpath.contains("::"_L1) && !xpath.contains(".."_L1);
@@ -179,9 +181,9 @@ bool hasAlias(const pugi::xml_node &element)
     });
 }
 
-/// Replaces the matched passwords with kVaultPasswordPlaceholder, as ciphertool.sh does, and
-/// returns the distinct old values. Passwords that were already moved to the vault are not
-/// returned.
+/// Replaces each matched password in the XML document with the placeholder text that ciphertool.sh
+/// writes, and returns the distinct old passwords. Skips passwords that are already in Secure
+/// Vault.
 QStringList takePasswords(const pugi::xpath_node_set &matches, const QString &attribute)
 {
     QStringList passwords;
@@ -200,8 +202,9 @@ QStringList takePasswords(const pugi::xpath_node_set &matches, const QString &at
     return passwords;
 }
 
-/// Extracts the password to which `alias` refers, as a list of at most one element. Fails if
-/// ciphertool.sh would abort on the alias or lose a password, or if the XPath is not supported.
+/// Takes the plain password that a Secure Vault alias points to out of its XML document, and
+/// returns it as a list of at most one element. Fails if the XPath is not supported, or if
+/// ciphertool.sh would abort on the alias or lose a password.
 Result<QStringList> extractAliasPassword(const CipherAlias &alias, const QString &cipherToolPath,
                                          XmlDocumentCache &documents)
 {
@@ -340,10 +343,10 @@ void noteUnencryptedSecrets(const ProductProfile &profile, const PackSource &pac
 Result<> addPropertyEdits(DocumentKind kind, const QString &path, const PropertiesFile &entries,
                           const QList<EditOp> &ops, const PackSource &pack, NodeChanges &changes)
 {
-    const Result<EditedBytes> edited = FileEditing(kind, entries.source).apply(ops);
-    if (!edited)
-        return tl::unexpected(edited.error());
-    if (edited->changes.isEmpty())
+    const Result<EditedBytes> editResult = FileEditing(kind, entries.source).apply(ops);
+    if (!editResult)
+        return tl::unexpected(editResult.error());
+    if (editResult->changes.isEmpty())
         return {};
     auto file = std::ranges::find(changes.files, path, &FileChange::path);
     if (file == changes.files.end()) {
@@ -354,8 +357,8 @@ Result<> addPropertyEdits(DocumentKind kind, const QString &path, const Properti
         file = changes.files.insert(
             file, {path, original.bytes, {}, original.mode & 0600, !*stock, false, {}});
     }
-    file->after = edited->bytes;
-    file->changes.append(edited->changes);
+    file->after = editResult->bytes;
+    file->changes.append(editResult->changes);
     std::ranges::stable_sort(file->changes, {}, &Change::line);
     return {};
 }
@@ -382,10 +385,10 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
                                         pack, changes);
             });
     };
-    if (const Result<> added =
+    if (const Result<> aliasResult =
             readPropertiesFile(pack, changes, cipherToolPath).and_then(addAliases);
-        !added)
-        return added;
+        !aliasResult)
+        return aliasResult;
     const Result<PropertiesFile> cipherTool = readPropertiesFile(pack, changes, cipherToolPath);
     if (!cipherTool)
         return tl::unexpected(cipherTool.error());
@@ -396,14 +399,14 @@ Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pa
     const Result<PropertiesFile> cipherText = readPropertiesFile(pack, changes, cipherTextPath);
     if (!cipherText)
         return tl::unexpected(cipherText.error());
-    const Result<> stored =
+    const Result<> storeResult =
         passwordsToStore(*cipherTool, *cipherText, documents)
             .and_then([&](const QList<EditOp> &ops) {
                 return addPropertyEdits(DocumentKind::CipherText, cipherTextPath, *cipherText, ops,
                                         pack, changes);
             });
-    if (!stored)
-        return stored;
+    if (!storeResult)
+        return storeResult;
     noteUnencryptedSecrets(profile, pack, documents, changes);
     return readPropertiesFile(pack, changes, cipherTextPath)
         .and_then([&cipherTool](const PropertiesFile &entries) {

@@ -16,8 +16,8 @@ namespace das {
 Result<> addPasswordsToVault(const ProductProfile &profile, const PackSource &pack,
                              NodeChanges &changes);
 
-/// Adds a note to `changes` that lists the secrets outside Secure Vault. Use this function instead
-/// of addPasswordsToVault() if the vault is already encrypted.
+/// Adds a note to `changes` that lists the secrets which remain plain text in the configuration
+/// files. Use this function instead of addPasswordsToVault() if Secure Vault is already encrypted.
 void notePlainSecrets(const ProductProfile &profile, const PackSource &pack, NodeChanges &changes);
 
 } // namespace das

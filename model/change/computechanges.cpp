@@ -16,7 +16,8 @@
 
 namespace das {
 
-/// All edits for one file, merged from the profile parts that edit that file.
+/// All edits to one configuration file, collected from every edit rule of the product profile that
+/// names the file.
 struct FileEdits {
     QString path;
     DocumentKind kind = DocumentKind::Xml;
@@ -41,11 +42,12 @@ QList<FileEdits> editsByPath(const ProductProfile &profile, const Facts &facts)
     return files;
 }
 
-/// Returns true if an edit of this file writes one of the node's start flags as a Java option.
-bool writesStartFlags(const FileEdits &file, const QStringList &flags)
+/// Returns true if the edits write one of `flags` (the system properties that select the node's
+/// roles) into the file as a Java option.
+bool writesRoleFlags(const FileEdits &file, const QStringList &flags)
 {
     return std::ranges::any_of(file.ops, [&flags](const EditOp &op) {
-        // The flags are listed without the "-D" prefix.
+        // `op.location` has the form "-Dname", but `flags` contains the names without "-D".
         return op.verb == EditVerb::JavaOption && flags.contains(op.location.mid(2));
     });
 }
@@ -74,8 +76,8 @@ int modeAfterEdits(const FileEdits &file, int mode)
 
 /// Returns the jars to copy from this computer to the node, skipping those that the node has
 /// already. Fails if a file cannot be read.
-Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts &facts,
-                                      const PackSource &pack)
+Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile, const Facts &facts,
+                                     const PackSource &pack)
 {
     QList<FileChange> files;
     for (const CopyTemplate &copy : profile.copies) {
@@ -89,7 +91,8 @@ Result<QList<FileChange>> copiedFiles(const ProductProfile &profile, const Facts
                 return tl::unexpected(existing.error());
             const bool isNew = !existing->has_value();
             const QByteArray before = isNew ? QByteArray() : (*existing)->bytes;
-            // A snapshot lists jars by name only, so a listed name counts as the same file.
+            // A snapshot of a node's configuration lists jars without their contents. A listed jar
+            // with the same name is therefore assumed to be identical and is not copied.
             if (isNew ? pack.fileNames(copy.to).contains(item[u"item.fileName"_s])
                       : before == *bytes)
                 continue;
@@ -118,8 +121,9 @@ Result<> checkPassword(const QString &password, const QString &key)
     return {};
 }
 
-/// Fails if a database password is required but was not provided. The password in the existing
-/// files is reused only if user and server stay the same and it is not part of a replaced URL.
+/// Fails if the user must enter a database password but has not. The node's existing password is
+/// reused only if the database user and server stay the same. A password inside a JDBC URL is
+/// reused only if the URL stays the same.
 Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
 {
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
@@ -138,20 +142,20 @@ Result<> checkDatabasePasswords(const Facts &facts, const HomeNames &names)
     return {};
 }
 
-/// Fails if two purposes share one datasource but the plan gives them different URLs, users or
-/// passwords.
-Result<> checkSharedSources(const Facts &facts, const HomeNames &names)
+/// Fails if the node uses one datasource for two databases of the plan (such as users and
+/// registry), but the plan gives those databases different URLs, users or passwords.
+Result<> checkSharedDatasourcesAgree(const Facts &facts, const HomeNames &names)
 {
-    QMap<QString, QString> purposeBySource;
+    QMap<QString, QString> purposeByDatasource;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         if (!facts.satisfies(purpose + u".isPlanned"_s))
             continue;
-        const QString otherPurpose = purposeBySource.value(source.name, purpose);
-        purposeBySource.insert(source.name, purpose);
-        QStringList factSuffixes{u".url"_s, u".user"_s};
+        const QString otherPurpose = purposeByDatasource.value(source.name, purpose);
+        purposeByDatasource.insert(source.name, purpose);
+        QStringList variableSuffixes{u".url"_s, u".user"_s};
         if (facts.satisfies(u"%1.hasPassword %2.hasPassword"_s.arg(purpose, otherPurpose)))
-            factSuffixes.append(u".plainPassword"_s);
-        for (const QString &suffix : std::as_const(factSuffixes)) {
+            variableSuffixes.append(u".plainPassword"_s);
+        for (const QString &suffix : std::as_const(variableSuffixes)) {
             if (facts.texts.value(purpose + suffix) != facts.texts.value(otherPurpose + suffix))
                 return failAt(
                     u"databases/%1/name"_s.arg(purpose),
@@ -186,9 +190,10 @@ QString missingPasswordName(const Facts &facts, const HomeNames &names, const Se
                : QString();
 }
 
-/// Refuses the deployment if a changed file needs a password placeholder that its snapshot lacks,
-/// because the node fills in placeholders only from the old version of the same file. Also removes
-/// the changed files from NodeChanges::unchanged.
+/// Refuses the deployment if a changed file needs a password that the node cannot fill in. A
+/// snapshot of a node's configuration has placeholders instead of passwords, and the node restores
+/// them only from the old version of the same file. Also removes the changed files from
+/// NodeChanges::unchanged.
 void checkSecretPlaceholders(NodeChanges &changes)
 {
     for (const FileChange &file : std::as_const(changes.files)) {
@@ -224,16 +229,16 @@ void PackChanges::setPack(const PackSource &pack)
 Result<NodeChanges> PackChanges::changesFor(const NodePlan &node)
 {
     for (const auto &[name, password] : m_secrets.asKeyValueRange()) {
-        if (const Result<> valid = checkPassword(password, name); !valid)
-            return failAt(passwordKey(name), valid.error());
+        if (const Result<> passwordCheck = checkPassword(password, name); !passwordCheck)
+            return failAt(passwordKey(name), passwordCheck.error());
     }
-    const bool keepsMembership = m_plan.cluster.membership == Membership::Keep;
-    if ((keepsMembership || !node.templateNodeId.isEmpty()) &&
+    const bool keepsMemberDiscovery = m_plan.cluster.membership == Membership::Keep;
+    if ((keepsMemberDiscovery || !node.templateNodeId.isEmpty()) &&
         PackFiles(m_pack, m_profile).edited().isEmpty() &&
         (!node.templateNodeId.isEmpty() || isConfigured(node.home, m_profile)))
         return changesLikePeer(m_profile, m_plan, node, m_secrets, m_pack);
     return applyEdits(node).map([&](NodeChanges changes) {
-        if (keepsMembership && !m_names->hasMemberDiscovery)
+        if (keepsMemberDiscovery && !m_names->hasMemberDiscovery)
             changes.refusalReason =
                 Text::tr(
                     "%1 would not join: the plan keeps the membership settings of axis2.xml, which "
@@ -254,23 +259,23 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
         m_facts.emplace(m_profile, m_plan, m_secrets, *m_names);
     }
     const Facts facts = m_facts->forNode(node);
-    if (const Result<> checked = checkDatabasePasswords(facts, *m_names).and_then([&] {
-            return checkSharedSources(facts, *m_names);
+    if (const Result<> datasourceCheck = checkDatabasePasswords(facts, *m_names).and_then([&] {
+            return checkSharedDatasourcesAgree(facts, *m_names);
         });
-        !checked)
-        return tl::unexpected(checked.error());
+        !datasourceCheck)
+        return tl::unexpected(datasourceCheck.error());
     const QStringList flags = startFlags(m_profile, node.roles);
     NodeChanges changes;
     changes.nodeId = node.id;
     if (dynamic_cast<const Snapshot *>(&m_pack.pack()) != nullptr)
         changes.unchanged.emplace();
     for (const FileEdits &file : editsByPath(m_profile, facts)) {
-        if (const Result<> changed = changeFile(file, flags, changes); !changed)
-            return tl::unexpected(changed.error());
+        if (const Result<> changeResult = changeFile(file, flags, changes); !changeResult)
+            return tl::unexpected(changeResult.error());
     }
     changes.notes += staleSettingNotes(m_profile, m_pack, facts, *m_names, changes);
     if (!m_copiedJars) {
-        Result<QList<FileChange>> copies = copiedFiles(m_profile, facts, m_pack);
+        Result<QList<FileChange>> copies = jarsToCopy(m_profile, facts, m_pack);
         if (!copies)
             return tl::unexpected(copies.error());
         m_copiedJars = std::move(*copies);
@@ -279,8 +284,9 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
     if (m_plan.cluster.secureVault && m_names->isVaultEncrypted) {
         notePlainSecrets(m_profile, m_pack, changes);
     } else if (m_plan.cluster.secureVault) {
-        if (const Result<> stored = addPasswordsToVault(m_profile, m_pack, changes); !stored)
-            return tl::unexpected(stored.error());
+        if (const Result<> vaultResult = addPasswordsToVault(m_profile, m_pack, changes);
+            !vaultResult)
+            return tl::unexpected(vaultResult.error());
     }
     if (const QString name = missingPasswordName(facts, *m_names, m_secrets, changes);
         !name.isEmpty())
@@ -290,24 +296,26 @@ Result<NodeChanges> PackChanges::applyEdits(const NodePlan &node)
     return changes;
 }
 
-/// Applies the edits to one file and records the result and any notes in `nodeChanges`.
+/// Applies the edits to one configuration file, and records the new contents and any notes for the
+/// user in `nodeChanges`.
 Result<> PackChanges::changeFile(const FileEdits &file, const QStringList &flags,
                                  NodeChanges &nodeChanges)
 {
     const Result<CachedFile *> found = loadFile(file);
     if (!found)
         return tl::unexpected(found.error());
-    const bool hasStartFlags = writesStartFlags(file, flags);
+    const bool hasRoleFlags = writesRoleFlags(file, flags);
     CachedFile &cached = **found;
     if (!cached.editor) {
-        nodeChanges.notes.append(missingFileNote(file, hasStartFlags));
+        nodeChanges.notes.append(missingFileNote(file, hasRoleFlags));
         return {};
     }
-    nodeChanges.flagsInLauncher = nodeChanges.flagsInLauncher || hasStartFlags;
+    nodeChanges.flagsInLauncher = nodeChanges.flagsInLauncher || hasRoleFlags;
     const Result<EditedBytes> editResult = cached.editor->apply(file.ops);
     if (!editResult) {
         Error error = editResult.error();
-        // The cached file may have been read from another, identical pack.
+        // The error must name the file in the current product pack, but the cached file may have
+        // been read from another pack with identical contents.
         error.file = m_pack.describe(file.path);
         return tl::unexpected(error);
     }
@@ -318,12 +326,12 @@ Result<> PackChanges::changeFile(const FileEdits &file, const QStringList &flags
     else if (nodeChanges.unchanged)
         nodeChanges.unchanged->append(
             {file.path, editResult->bytes, editResult->bytes, 0644, false, false, {}});
-    if (editResult->keptCipherTexts > 0)
+    if (editResult->keptCipherTextCount > 0)
         nodeChanges.notes.append(
             Text::tr("%1 contains %2 encrypted passwords, which are not changed. To "
                      "change one, run ciphertool.sh -Dchange")
                 .arg(file.path)
-                .arg(editResult->keptCipherTexts));
+                .arg(editResult->keptCipherTextCount));
     return {};
 }
 
@@ -369,7 +377,7 @@ QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterP
             continue;
         const QList<FileEdits> files = editsByPath(profile, factsFor(profile, plan, node));
         changes.flagsInLauncher = std::ranges::any_of(
-            files, [&flags](const FileEdits &file) { return writesStartFlags(file, flags); });
+            files, [&flags](const FileEdits &file) { return writesRoleFlags(file, flags); });
     }
     return changesPerNode;
 }

@@ -28,18 +28,20 @@ public:
     PackChanges(const ProductProfile &profile, const ClusterPlan &plan, const Secrets &secrets);
     Q_DISABLE_COPY_MOVE(PackChanges)
 
-    /// Sets the files on which the following changesFor() calls are based. `pack` must outlive
-    /// those calls.
+    /// Sets the product pack or installation whose files later changesFor() calls modify. `pack`
+    /// must outlive those calls.
     void setPack(const PackSource &pack);
 
-    /// Applies the profile's edits for `node` and returns the files that change.
+    /// Applies the product profile's edit rules to the configuration files of `node`, and returns
+    /// the files that change.
     ///
     /// Fails if a required file is missing or unreadable, if an edit cannot be applied, if a
     /// password is missing or unsupported, or if the Secure Vault configuration is inconsistent.
     Result<NodeChanges> changesFor(const NodePlan &node);
 
 private:
-    /// A cached original file and its editor. `editor` is empty if an optional file is missing.
+    /// A cached original configuration file and the object that edits it. `editor` is empty if the
+    /// file is optional and missing.
     struct CachedFile {
         PackFile stock;
         std::optional<FileEditing> editor;
@@ -53,10 +55,12 @@ private:
     const ClusterPlan &m_plan;
     const Secrets &m_secrets;
     PackReads m_pack;
-    std::optional<HomeNames> m_names; ///< The names that the current pack uses for its datasources.
+    /// The datasource names and other existing settings that were read from the current pack.
+    std::optional<HomeNames> m_names;
     std::optional<NodeFactsBuilder> m_facts;
-    QMap<QString, CachedFile> m_files;             ///< The cached files, keyed by relative path.
-    std::optional<QList<FileChange>> m_copiedJars; ///< The jars to copy, which all nodes share.
+    QMap<QString, CachedFile> m_files; ///< The cached files, keyed by relative path.
+    /// The jars to copy. They are read only once, because every node gets the same jars.
+    std::optional<QList<FileChange>> m_copiedJars;
 };
 
 /// Returns the changes for a single node. Fails in the same cases as PackChanges::changesFor().
@@ -64,12 +68,14 @@ Result<NodeChanges> computeChanges(const ProductProfile &profile, const ClusterP
                                    const NodePlan &node, const Secrets &secrets,
                                    const PackSource &pack);
 
-/// Returns one NodeChanges per node in which only `nodeId` and `flagsInLauncher` are set. This
-/// reads no product pack and assumes that the start script exists.
+/// Determines for each node whether its role flags (Java system properties) go into the start
+/// script, assuming that the script exists. Only `nodeId` and `flagsInLauncher` are set in the
+/// results, so no product pack is needed.
 QList<NodeChanges> launcherChanges(const ProductProfile &profile, const ClusterPlan &plan);
 
-/// Returns the names (see plan/secrets.h) of the mandatory passwords that `secrets` lacks.
-/// PackChanges::changesFor() may require more, depending on what the node's files contain.
+/// Returns the names of the mandatory passwords that are missing from `secrets`. The names are
+/// defined in plan/secrets.h. PackChanges::changesFor() may require more passwords, depending on
+/// the node's existing files.
 QStringList missingSecrets(const ClusterPlan &plan, const Secrets &secrets);
 
 /// Returns the names of the passwords that are optional because a node may already have them.

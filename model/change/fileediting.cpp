@@ -25,10 +25,11 @@ QString displayedNewValue(const EditOp &op, const QList<TextEdit> &edits)
         return op.secret ? kMaskedPassword : withPasswordsMasked(op.value);
     QStringList parts;
     for (const TextEdit &edit : edits) {
-        // A bare value has no surrounding element name by which it could be recognized as a
-        // password.
-        const bool isBlock = edit.replacement.trimmed().startsWith(u'<');
-        parts.append(op.secret && !isBlock ? kMaskedPassword : maskedAndTrimmed(edit.replacement));
+        // withPasswordsMasked() finds passwords by the names of XML elements. A secret value
+        // without a surrounding element is therefore masked as a whole.
+        const bool isXmlElement = edit.replacement.trimmed().startsWith(u'<');
+        parts.append(op.secret && !isXmlElement ? kMaskedPassword
+                                                : maskedAndTrimmed(edit.replacement));
     }
     return parts.join(u'\n');
 }
@@ -79,16 +80,16 @@ Result<EditedBytes> FileEditing::apply(const QList<EditOp> &ops)
         m_states.push_back(std::move(*state));
     }
     const EditState &last = m_states.back();
-    QList<PlacedChange> changes = last.changes;
-    std::ranges::stable_sort(changes, {}, &PlacedChange::offset);
-    EditedBytes result{last.source.bytes(), {}, last.keptCipherTexts};
+    QList<ChangeWithOffset> changes = last.changes;
+    std::ranges::stable_sort(changes, {}, &ChangeWithOffset::offset);
+    EditedBytes result{last.source.bytes(), {}, last.keptCipherTextCount};
     const QStringView text = last.source.text();
     int line = 1;
-    qsizetype countedUpTo = 0;
-    for (PlacedChange &placed : changes) {
-        const qsizetype offset = std::clamp(placed.offset, countedUpTo, text.size());
-        line += static_cast<int>(text.sliced(countedUpTo, offset - countedUpTo).count(u'\n'));
-        countedUpTo = offset;
+    qsizetype previousOffset = 0;
+    for (ChangeWithOffset &placed : changes) {
+        const qsizetype offset = std::clamp(placed.offset, previousOffset, text.size());
+        line += static_cast<int>(text.sliced(previousOffset, offset - previousOffset).count(u'\n'));
+        previousOffset = offset;
         placed.change.line = line;
         result.changes.append(placed.change);
     }
@@ -98,7 +99,7 @@ Result<EditedBytes> FileEditing::apply(const QList<EditOp> &ops)
 
 Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditOp &op) const
 {
-    if (const Result<> aliasCheck = checkNoAlias(state.source, op); !aliasCheck)
+    if (const Result<> aliasCheck = checkNoVaultAlias(state.source, op); !aliasCheck)
         return tl::unexpected(aliasCheck.error());
     const Result<QList<TextEdit>> edits = planEdit(m_kind, state.source, op);
     if (!edits)
@@ -106,7 +107,7 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
     if (edits->isEmpty()) {
         const bool staysEncrypted =
             m_kind == DocumentKind::CipherText && isEncrypted(state.source, op.location);
-        state.keptCipherTexts += staysEncrypted ? 1 : 0;
+        state.keptCipherTextCount += staysEncrypted ? 1 : 0;
         return state;
     }
     Change change{op.id, 0, {}, displayedNewValue(op, *edits), profileText(op.reason), op.secret};
@@ -117,7 +118,7 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
     if (!edited)
         return tl::unexpected(edited.error());
     state.source = std::move(*edited);
-    for (PlacedChange &placed : state.changes)
+    for (ChangeWithOffset &placed : state.changes)
         placed.offset = offsetAfterEdits(placed.offset, *edits);
     state.changes.append({change, visibleTextOffset(edits->first())});
     return state;
@@ -125,7 +126,7 @@ Result<FileEditing::EditState> FileEditing::applyOp(EditState state, const EditO
 
 /// Fails if `op` writes a plain password to an element that has a Secure Vault alias. The server
 /// would ignore it and use the password in the vault (facts: vault, spark).
-Result<> FileEditing::checkNoAlias(const SourceText &source, const EditOp &op) const
+Result<> FileEditing::checkNoVaultAlias(const SourceText &source, const EditOp &op) const
 {
     if (!op.secret || m_kind != DocumentKind::Xml || op.verb != EditVerb::Set ||
         op.value == kVaultPasswordPlaceholder)

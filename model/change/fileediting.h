@@ -11,11 +11,12 @@ namespace das {
 /// The result of applying a list of edits to a file.
 struct EditedBytes {
     QByteArray bytes;
-    QList<Change> changes;   ///< The edited values, sorted by line number.
-    int keptCipherTexts = 0; ///< The number of encrypted passwords that were left unchanged.
+    QList<Change> changes;       ///< The edited values, sorted by line number.
+    int keptCipherTextCount = 0; ///< The number of encrypted passwords that were left unchanged.
 };
 
-/// Edits one original file repeatedly, once per node, and reuses the work that the nodes share.
+/// Applies a different list of edits to the same original configuration file for each node.
+/// Intermediate results are cached, because most edits are equal for all nodes.
 class FileEditing {
 public:
     FileEditing(DocumentKind kind, const SourceText &stock);
@@ -27,25 +28,28 @@ public:
     Result<EditedBytes> apply(const QList<EditOp> &ops);
 
 private:
-    /// A Change with its text offset, which is adjusted as later edits shift the text.
-    struct PlacedChange {
+    /// A changed value and its character offset in the file. The offset is updated when later edits
+    /// insert or remove text before it.
+    struct ChangeWithOffset {
         Change change;
         qsizetype offset = 0;
     };
 
-    /// The state of the file after some of the operations have been applied.
+    /// The text of the file and the changes recorded so far, after some of the edits were applied.
     struct EditState {
         SourceText source;
-        QList<PlacedChange> changes;
-        int keptCipherTexts = 0;
+        QList<ChangeWithOffset> changes;
+        int keptCipherTextCount = 0;
     };
 
     Result<EditState> applyOp(EditState state, const EditOp &op) const;
-    Result<> checkNoAlias(const SourceText &source, const EditOp &op) const;
+    Result<> checkNoVaultAlias(const SourceText &source, const EditOp &op) const;
 
     DocumentKind m_kind;
-    QList<EditOp> m_ops;             ///< The operations that the last call of apply() completed.
-    std::vector<EditState> m_states; ///< The original state, then the state after each of m_ops.
+    /// The edits that the previous call of apply() applied successfully.
+    QList<EditOp> m_ops;
+    /// The file before any edit, followed by the file after each edit in m_ops.
+    std::vector<EditState> m_states;
     std::optional<EditedBytes> m_result;
 };
 

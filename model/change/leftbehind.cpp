@@ -12,7 +12,8 @@ namespace das {
 namespace {
 
 /// Returns the datasources whose database server or password is changed by the plan.
-QList<DatasourceInfo> changedSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
+QList<DatasourceInfo> changedDatasources(const Facts &facts, const HomeNames &names,
+                                         bool isNewPassword)
 {
     QList<DatasourceInfo> changed;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
@@ -23,24 +24,26 @@ QList<DatasourceInfo> changedSources(const Facts &facts, const HomeNames &names,
     return changed;
 }
 
-/// Returns the datasources that may need a manual update: those that the plan changes but that are
-/// defined in a non-standard file, and custom ones that share a user and server with a changed one.
-QList<DatasourceInfo> staleSources(const Facts &facts, const HomeNames &names, bool isNewPassword)
+/// Returns the datasources that DAS Setup does not edit, but that the user may have to update.
+/// These are planned datasources in a non-standard file, and custom datasources with the same
+/// database user and server as one that the plan changes.
+QList<DatasourceInfo> staleDatasources(const Facts &facts, const HomeNames &names,
+                                       bool isNewPassword)
 {
-    QMap<QString, DatasourceInfo> stale;
+    QMap<QString, DatasourceInfo> staleByName;
     for (const auto &[purpose, source] : names.sources.asKeyValueRange()) {
         if (!source.file.isEmpty() &&
             (isNewPassword || source.url != facts.texts.value(purpose + u".url"_s) ||
              source.user != facts.texts.value(purpose + u".user"_s)))
-            stale.insert(source.name, source);
+            staleByName.insert(source.name, source);
     }
-    for (const DatasourceInfo &source : changedSources(facts, names, isNewPassword)) {
+    for (const DatasourceInfo &source : changedDatasources(facts, names, isNewPassword)) {
         for (const DatasourceInfo &customSource : names.otherSources) {
             if (customSource.user == source.user && isSameServer(customSource.url, source.url))
-                stale.insert(customSource.name, customSource);
+                staleByName.insert(customSource.name, customSource);
         }
     }
-    return stale.values();
+    return staleByName.values();
 }
 
 /// Returns the subset of `paths` whose files still contain `address` after `changes` are applied.
@@ -60,21 +63,22 @@ QStringList filesContaining(const QString &address, QStringList paths, const Pac
     return paths;
 }
 
-/// Returns the user store files that name the database host of one of `sources`. A user store can
-/// have its own JDBC URL and password instead of a datasource.
+/// Returns the configuration files of user stores that mention the database host of one of
+/// `sources`. A user store with its own JDBC URL and password is not updated with the datasources.
 QStringList userStoresUsingHostsOf(const QList<DatasourceInfo> &sources,
                                    const ProductProfile &profile, const PackSource &pack,
                                    const NodeChanges &changes)
 {
     if (sources.isEmpty())
         return {};
-    QStringList stores{profile.configuration + u"/user-mgt.xml"_s};
+    QStringList userStoreFiles{profile.configuration + u"/user-mgt.xml"_s};
     for (const QString &name : pack.fileNames(userStoreFolder(profile)))
-        stores.append(userStoreFolder(profile) + u'/' + name);
+        userStoreFiles.append(userStoreFolder(profile) + u'/' + name);
     QStringList matchingFiles;
     for (const DatasourceInfo &source : sources)
-        matchingFiles += filesContaining(
-            u"//"_s + readJdbcUrl(source.url)->host.section(u',', 0, 0), stores, pack, changes);
+        matchingFiles +=
+            filesContaining(u"//"_s + readJdbcUrl(source.url)->host.section(u',', 0, 0),
+                            userStoreFiles, pack, changes);
     matchingFiles.removeDuplicates();
     return matchingFiles;
 }
@@ -83,10 +87,11 @@ QStringList userStoresUsingHostsOf(const QList<DatasourceInfo> &sources,
 
 bool isSameServer(const QString &url, const QString &other)
 {
-    const std::optional<DatabaseUrl> left = readJdbcUrl(url);
-    const std::optional<DatabaseUrl> right = readJdbcUrl(other);
-    return left && right ? left->host == right->host && left->port == right->port
-                         : withoutUrlPassword(url) == withoutUrlPassword(other);
+    const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url);
+    const std::optional<DatabaseUrl> parsedOtherUrl = readJdbcUrl(other);
+    return parsedUrl && parsedOtherUrl
+               ? parsedUrl->host == parsedOtherUrl->host && parsedUrl->port == parsedOtherUrl->port
+               : withoutUrlPassword(url) == withoutUrlPassword(other);
 }
 
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
@@ -98,14 +103,14 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                std::ranges::any_of(file.changes, &Change::secret);
     });
     QStringList notes;
-    for (const DatasourceInfo &source : staleSources(facts, names, isNewPassword))
+    for (const DatasourceInfo &source : staleDatasources(facts, names, isNewPassword))
         notes.append(
             Text::tr(
                 "The datasource %1 in %2 is not changed; enter a new address or password there too")
                 .arg(source.name,
                      pack.describe(profile.configuration + u"/datasources/"_s + source.file)));
-    for (const QString &path : userStoresUsingHostsOf(changedSources(facts, names, isNewPassword),
-                                                      profile, pack, changes))
+    for (const QString &path : userStoresUsingHostsOf(
+             changedDatasources(facts, names, isNewPassword), profile, pack, changes))
         notes.append(
             Text::tr(
                 "The user store in %1 is not changed; enter a new address or password there too")
@@ -120,9 +125,9 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
         names.address == facts.texts.value(u"node.ip"_s))
         return notes;
     QStringList paths;
-    for (const EditTemplate &place : profile.places) {
-        if (holdsOwnAddress(place.path))
-            paths.append(place.path);
+    for (const EditTemplate &editRule : profile.places) {
+        if (isFileWithNodeAddress(editRule.path))
+            paths.append(editRule.path);
     }
     for (const QString &path : filesContaining(names.address, paths, pack, changes))
         notes.append(

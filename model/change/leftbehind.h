@@ -10,8 +10,8 @@ namespace das {
 /// URLs are compared without their passwords.
 bool isSameServer(const QString &url, const QString &other);
 
-/// Returns translated notes about settings that keep an old address or password which `changes`
-/// replace elsewhere, such as custom datasources, user stores and bind addresses.
+/// Returns translated warnings about settings that will still contain an old address or password
+/// after `changes` are applied, such as custom datasources, user stores and bind addresses.
 QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &pack,
                               const Facts &facts, const HomeNames &names,
                               const NodeChanges &changes);

@@ -17,7 +17,8 @@ namespace das {
 namespace {
 
 constexpr int kContextLines = 3;
-// Above this limit, the differing region is shown as one replacement to keep the diff fast.
+// If the differing region has more lines than this, the diff shows the whole region as replaced
+// instead of comparing line by line, which would be slow.
 constexpr size_t kMaxComparedLines = 20000;
 
 /// Decodes a file as UTF-8, or as Latin-1 if that fails. A byte order mark stays in the first line.
@@ -55,7 +56,7 @@ struct FileLines {
 
 /// The lines of one text that also occur in the other text. Only these are passed to the diff
 /// algorithm.
-struct SharedLines {
+struct CommonLines {
     std::vector<int> lineIds;        ///< An ID for each line. Equal lines have equal IDs.
     std::vector<size_t> lineIndexes; ///< The index of each line in its own text.
 
@@ -66,43 +67,44 @@ struct SharedLines {
     }
 };
 
-/// The lines that occur in both texts, as found in each of them.
-struct SharedLinesOfBoth {
-    SharedLines before;
-    SharedLines after;
+/// The lines that the old and the new text have in common, with their positions in each text.
+struct CommonLinesPerText {
+    CommonLines before;
+    CommonLines after;
 };
 
-SharedLinesOfBoth sharedLines(std::span<const QStringView> oldLines,
-                              std::span<const QStringView> newLines)
+CommonLinesPerText findCommonLines(std::span<const QStringView> oldLines,
+                                   std::span<const QStringView> newLines)
 {
     const auto hash = [](QStringView line) { return qHash(line); };
     std::unordered_map<QStringView, int, decltype(hash)> idByLine(oldLines.size(), hash);
     for (const QStringView line : oldLines)
         idByLine.try_emplace(line, int(idByLine.size()));
-    std::vector<bool> isShared(idByLine.size());
-    SharedLinesOfBoth shared;
+    std::vector<bool> isInBothTexts(idByLine.size());
+    CommonLinesPerText commonLines;
     for (size_t j = 0; j < newLines.size(); ++j) {
         if (const auto found = idByLine.find(newLines[j]); found != idByLine.end()) {
-            shared.after.add(found->second, j);
-            isShared[size_t(found->second)] = true;
+            commonLines.after.add(found->second, j);
+            isInBothTexts[size_t(found->second)] = true;
         }
     }
     for (size_t i = 0; i < oldLines.size(); ++i) {
-        if (const int lineId = idByLine.at(oldLines[i]); isShared[size_t(lineId)])
-            shared.before.add(lineId, i);
+        if (const int lineId = idByLine.at(oldLines[i]); isInBothTexts[size_t(lineId)])
+            commonLines.before.add(lineId, i);
     }
-    return shared;
+    return commonLines;
 }
 
 /// The numbers of lines that are equal at the start and at the end of two texts.
-struct EqualEnds {
-    size_t leading = 0;
-    size_t trailing = 0;
+struct CommonAffixLengths {
+    size_t prefixLines = 0;
+    size_t suffixLines = 0;
 };
 
-/// Returns the lengths, in lines, of the common prefix and suffix. The suffix is shortened, so that
-/// a block inserted after a similar block appears in the diff from its first to its last line.
-EqualEnds commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
+/// Returns how many lines are equal at the start and at the end of the two texts. The count at the
+/// end is reduced by a few lines, so that the diff shows an inserted XML block with its own closing
+/// tags.
+CommonAffixLengths commonPrefixAndSuffix(const FileLines &before, const FileLines &after)
 {
     constexpr size_t kSuffixLinesToCompare = 8;
     const size_t maxCommonLength = std::min(before.lines.size(), after.lines.size());
@@ -123,16 +125,18 @@ enum class LineKind : quint8 { Context, Removed, Added };
 
 struct ComparedLine {
     LineKind kind = LineKind::Context;
-    int before = 0; ///< line number in the old text, from 1; 0 where it has none
-    int after = 0;  ///< line number in the new text, from 1; 0 where it has none
+    /// The 1-based line number in the old text, or 0 for an added line.
+    int before = 0;
+    /// The 1-based line number in the new text, or 0 for a removed line.
+    int after = 0;
 };
 
 /// Returns all lines from the first to the last difference, with context lines at both ends.
 std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines &after)
 {
-    const EqualEnds commonLengths = commonPrefixAndSuffix(before, after);
-    const size_t prefixLength = commonLengths.leading;
-    const size_t suffixLength = commonLengths.trailing;
+    const CommonAffixLengths commonLengths = commonPrefixAndSuffix(before, after);
+    const size_t prefixLength = commonLengths.prefixLines;
+    const size_t suffixLength = commonLengths.suffixLines;
     const std::span oldLines =
         std::span(before.lines)
             .subspan(prefixLength, before.lines.size() - prefixLength - suffixLength);
@@ -156,10 +160,11 @@ std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines
             add(LineKind::Added, 0, prefixLength + j);
     };
     if (oldLines.size() + newLines.size() <= kMaxComparedLines) {
-        const auto [sharedOld, sharedNew] = sharedLines(oldLines, newLines);
-        dtl::Diff<int, std::vector<int>> diff(sharedOld.lineIds, sharedNew.lineIds);
+        const auto [commonInOld, commonInNew] = findCommonLines(oldLines, newLines);
+        dtl::Diff<int, std::vector<int>> diff(commonInOld.lineIds, commonInNew.lineIds);
         diff.compose();
-        // The positions are counted here, because dtl reports wrong ones if it splits a long diff.
+        // The diff library dtl reports wrong line positions for long diffs, so this loop counts the
+        // positions itself.
         size_t oldPosition = 0;
         size_t newPosition = 0;
         for (const auto &[lineId, info] : diff.getSes().getSequence()) {
@@ -168,8 +173,8 @@ std::vector<ComparedLine> comparedLines(const FileLines &before, const FileLines
             } else if (info.type == dtl::SES_ADD) {
                 ++newPosition;
             } else {
-                addChanges(sharedOld.lineIndexes[oldPosition++],
-                           sharedNew.lineIndexes[newPosition++]);
+                addChanges(commonInOld.lineIndexes[oldPosition++],
+                           commonInNew.lineIndexes[newPosition++]);
                 add(LineKind::Context, prefixLength + i++, prefixLength + j++);
             }
         }
@@ -207,19 +212,20 @@ public:
     HunkSideReader(std::span<const ComparedLine> hunk, const FileLines &file,
                    int ComparedLine::*lineNumber, Passwords passwords)
     {
-        const auto isOnThisSide = [lineNumber](const ComparedLine &line) {
+        const auto hasLineNumber = [lineNumber](const ComparedLine &line) {
             return line.*lineNumber > 0;
         };
-        m_lineCount = static_cast<int>(std::ranges::count_if(hunk, isOnThisSide));
+        m_lineCount = static_cast<int>(std::ranges::count_if(hunk, hasLineNumber));
         if (m_lineCount == 0)
             return;
-        m_firstLine = (*std::ranges::find_if(hunk, isOnThisSide)).*lineNumber;
+        m_firstLine = (*std::ranges::find_if(hunk, hasLineNumber)).*lineNumber;
         const QStringView firstLine = file.lines[size_t(m_firstLine) - 1];
         const QStringView lastLine = file.lines[size_t(m_firstLine + m_lineCount) - 2];
-        const qsizetype from = firstLine.data() - file.text.constData();
-        const qsizetype to = lastLine.data() + lastLine.size() - file.text.constData();
-        m_text = passwords == Passwords::Shown ? file.text.sliced(from, to - from)
-                                               : withPasswordsMasked(file.text, from, to);
+        const qsizetype beginOffset = firstLine.data() - file.text.constData();
+        const qsizetype endOffset = lastLine.data() + lastLine.size() - file.text.constData();
+        m_text = passwords == Passwords::Shown
+                     ? file.text.sliced(beginOffset, endOffset - beginOffset)
+                     : withPasswordsMasked(file.text, beginOffset, endOffset);
     }
 
     /// Returns the next line without its line break.
@@ -286,12 +292,12 @@ FileDiff diffWithHeader(const QString &nodeId, const FileChange &file, const Dif
     if (file.before == file.after)
         return {};
     const QString name = nodeId + u'/' + file.path;
-    const QString from = file.isNew ? u"/dev/null"_s : sides.before + u'/' + name;
-    const QString to = sides.after + u'/' + name;
+    const QString beginOffset = file.isNew ? u"/dev/null"_s : sides.before + u'/' + name;
+    const QString endOffset = sides.after + u'/' + name;
     if (file.isBinary)
-        return {u"Binary files %1 and %2 differ\n"_s.arg(from, to), 0, 0};
+        return {u"Binary files %1 and %2 differ\n"_s.arg(beginOffset, endOffset), 0, 0};
     FileDiff diff = computeHunks();
-    diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(from, to));
+    diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(beginOffset, endOffset));
     return diff;
 }
 

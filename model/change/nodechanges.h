@@ -10,7 +10,8 @@ namespace das {
 
 /// Describes one edited value of a file, for display to the user.
 struct Change {
-    QString editId; ///< The ID of the profile edit that caused the change.
+    /// The ID of the edit rule in the product profile that caused the change.
+    QString editId;
     int line = 0;   ///< The 1-based line in FileChange::after, or 0 if the whole file is copied.
     QString before; ///< The old value with passwords masked, or empty if there was none.
     QString after;  ///< The new value with passwords masked.
@@ -35,11 +36,13 @@ struct FileChange {
 struct NodeChanges {
     QString nodeId;
     QList<FileChange> files;
-    /// True if the role flags are written into the start script rather than the start command.
+    /// True if the Java system properties that select the node's roles are written into the start
+    /// script. If false, they must be passed on the command line.
     bool flagsInLauncher = false;
     /// Translated remarks for the user, for example that an optional file is missing.
     QStringList notes;
-    /// The files that already match the plan. Set only if the changes are based on a snapshot.
+    /// The files that already match the plan. Set only if the changes were computed from a snapshot
+    /// (a saved copy of the node's configuration).
     std::optional<QList<FileChange>> unchanged = {};
     /// The reason why the changes may be previewed but not deployed, or empty if there is none.
     QString refusalReason = {};

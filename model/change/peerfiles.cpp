@@ -17,16 +17,22 @@ namespace das {
 
 namespace {
 
-/// Converts a path relative to the analytics server into one relative to the installation folder.
+/// Prefixes `path` with the subfolder that contains the analytics server, if the product has such a
+/// subfolder. The result is relative to the installation folder.
 QString pathInAnalyticsServer(const ProductProfile &profile, const QString &path)
 {
     return profile.analyticsFolder().isEmpty() ? path : profile.analyticsFolder() + u'/' + path;
 }
 
-/// A view of a product pack in which the files of a peer node override the original files.
-class PeerView final : public PackSource {
+/// A view of a product pack in which the files copied from an existing node (the peer) override the
+/// original files.
+class PeerOverlayPack final : public PackSource {
 public:
-    PeerView(const Snapshot &peer, const PackSource &stock) : m_peer(peer), m_stock(stock) {}
+    PeerOverlayPack(const Snapshot &peer, const PackSource &stock)
+        : m_peerFiles(peer),
+          m_originalPack(stock)
+    {
+    }
 
     Result<std::optional<PackFile>> read(const QString &path) const override
     {
@@ -34,7 +40,7 @@ public:
     }
     QStringList fileNames(const QString &folder) const override
     {
-        QStringList names = m_stock.fileNames(folder) + m_peer.fileNames(folder);
+        QStringList names = m_originalPack.fileNames(folder) + m_peerFiles.fileNames(folder);
         names.removeDuplicates();
         return names;
     }
@@ -46,15 +52,15 @@ public:
 private:
     const PackSource &sourceOfFile(const QString &path) const
     {
-        return m_peer.files.contains(path) ? m_peer : m_stock;
+        return m_peerFiles.files.contains(path) ? m_peerFiles : m_originalPack;
     }
 
-    const Snapshot &m_peer;
-    const PackSource &m_stock;
+    const Snapshot &m_peerFiles;
+    const PackSource &m_originalPack;
 };
 
-/// Reads the files of peerPaths() from an installation folder on this computer into a snapshot that
-/// includes the secrets. Fails if a file cannot be read.
+/// Reads the files that a new node copies (see peerPaths()), including their passwords, from an
+/// installation folder on this computer. Fails if a file cannot be read.
 Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &home)
 {
     const Result<std::unique_ptr<PackSource>> pack = openPack(home);
@@ -83,8 +89,9 @@ Result<Snapshot> snapshotOfFolder(const ProductProfile &profile, const QString &
     return snapshot;
 }
 
-/// Returns true if a new node should copy this file from its peer. Files that each server generates
-/// for itself are excluded (facts: files, own files of a node).
+/// Returns true if a new node should copy this file from the existing node that serves as its
+/// template. Files that each server generates for itself are excluded
+/// (facts: files, own files of a node).
 bool isCopiedFromPeer(const ProductProfile &profile, const QString &path)
 {
     const auto containsPath = [&path](const QString &folder) {
@@ -96,8 +103,8 @@ bool isCopiedFromPeer(const ProductProfile &profile, const QString &path)
            !path.contains("/patch0000/"_L1);
 }
 
-/// Replaces the peer's IP address and host names with those of `node` in the copied files. The
-/// member list in axis2.xml is left unchanged.
+/// Replaces the IP address and host names of `peer`, the node from which `files` were copied, with
+/// those of `node`. The cluster member list in axis2.xml is left unchanged.
 void replacePeerAddresses(Snapshot &files, const ClusterPlan &plan, const NodePlan &peer,
                           const NodePlan &node)
 {
@@ -108,15 +115,16 @@ void replacePeerAddresses(Snapshot &files, const ClusterPlan &plan, const NodePl
         };
         if ((peer.*address).isEmpty() || peer.*address == "localhost"_L1 ||
             (address != &NodePlan::ip && std::ranges::any_of(plan.nodes, sharesAddress)))
-            continue; // A host name shared by several nodes may belong to a load balancer.
+            // A host name that several nodes share may belong to a load balancer, so it is kept.
+            continue;
         const QString peerAddressPattern = addressPattern(peer.*address);
         const QString newAddress = (node.*address).isEmpty() ? node.ip : node.*address;
         for (auto [path, bytes] : files.files.asKeyValueRange()) {
-            const QString notInMemberList =
+            const QString memberListLookbehind =
                 path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
-            if (holdsOwnAddress(path))
+            if (isFileWithNodeAddress(path))
                 bytes = QString::fromLatin1(bytes)
-                            .replace(QRegularExpression(notInMemberList + peerAddressPattern),
+                            .replace(QRegularExpression(memberListLookbehind + peerAddressPattern),
                                      newAddress)
                             .toLatin1();
         }
@@ -133,7 +141,8 @@ Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer
     Result<Snapshot> files = peer.snapshot.isEmpty() ? snapshotOfFolder(profile, peer.home)
                                                      : openSnapshot(peer.snapshot);
     for (const QString &path : files ? files->files.keys() : QStringList()) {
-        // The start script may contain the flags of the peer's roles (facts: launcher, flags).
+        // The start script is copied only between nodes with the same roles, because it may contain
+        // the flags that select the roles (facts: launcher, flags).
         if (!isCopiedFromPeer(profile, path) || files->files.value(path).isEmpty() ||
             (path == profile.launcher && peer.roles != node.roles))
             files->files.remove(path);
@@ -141,7 +150,8 @@ Result<Snapshot> filesOfPeer(const ProductProfile &profile, const NodePlan &peer
     return files;
 }
 
-/// Returns the paths of the peer's keystore and truststore if they are outside the copied folders.
+/// Returns the paths of the keystore and truststore of the template node `peer` that lie outside
+/// the copied folders. The user must copy those files by hand.
 QStringList uncopiedKeystores(const ProductProfile &profile, const Snapshot &peer)
 {
     PackFiles files(peer, profile);
@@ -155,7 +165,8 @@ QStringList uncopiedKeystores(const ProductProfile &profile, const Snapshot &pee
     return paths;
 }
 
-/// Records a file copied from the peer in `changes`, as a change relative to the original file.
+/// Adds a file that is copied from the template node `peer` to `changes`, unless the file equals
+/// the original in the product pack.
 Result<> addPeerFile(const QString &path, const QByteArray &bytes, const PackSource &stock,
                      const QString &peer, NodeChanges &changes)
 {
@@ -171,9 +182,9 @@ Result<> addPeerFile(const QString &path, const QByteArray &bytes, const PackSou
     file->before = before.bytes;
     file->isNew = !stockFile->has_value();
     file->isBinary = bytes.contains('\0');
-    const bool isPrivate = path.contains("/security/"_L1) ||
-                           (!file->isBinary && !secretNamesIn(file->after).isEmpty());
-    file->mode = isPrivate ? before.mode & 0700 : before.mode & (file->mode | 0111);
+    const bool containsSecrets = path.contains("/security/"_L1) ||
+                                 (!file->isBinary && !secretNamesIn(file->after).isEmpty());
+    file->mode = containsSecrets ? before.mode & 0700 : before.mode & (file->mode | 0111);
     file->changes.prepend(
         {u"node.like"_s, 0, {}, path.section(u'/', -1), Text::tr("As on %1").arg(peer), false});
     if (file->after == file->before)
@@ -183,7 +194,7 @@ Result<> addPeerFile(const QString &path, const QByteArray &bytes, const PackSou
 
 } // namespace
 
-bool holdsOwnAddress(const QString &path)
+bool isFileWithNodeAddress(const QString &path)
 {
     static const QStringList names{u"axis2.xml"_s,
                                    u"carbon.xml"_s,
@@ -234,12 +245,13 @@ Result<NodeChanges> changesLikePeer(const ProductProfile &profile, const Cluster
     NodePlan nodeWithoutPeer = node;
     nodeWithoutPeer.templateNodeId.clear();
     Result<NodeChanges> changes =
-        computeChanges(profile, plan, nodeWithoutPeer, secrets, PeerView(*files, stock));
+        computeChanges(profile, plan, nodeWithoutPeer, secrets, PeerOverlayPack(*files, stock));
     if (!changes)
         return changes;
     for (const auto &[path, bytes] : files->files.asKeyValueRange()) {
-        if (const Result<> added = addPeerFile(path, bytes, stock, peer->id, *changes); !added)
-            return tl::unexpected(added.error());
+        if (const Result<> addResult = addPeerFile(path, bytes, stock, peer->id, *changes);
+            !addResult)
+            return tl::unexpected(addResult.error());
     }
     if (peer->roles != node.roles)
         changes->notes.append(Text::tr("%1 is not copied, because %2 has other roles")

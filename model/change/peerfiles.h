@@ -7,21 +7,23 @@
 
 namespace das {
 
-/// Returns the relative paths that a new node copies from a peer node: configuration, keystores,
-/// jars, patches and the start script (facts: files, own files of a node).
+/// Returns the relative paths that a new node copies from an existing node that serves as its
+/// template: configuration, keystores, jars, patches and the start script
+/// (facts: files, own files of a node).
 QStringList peerPaths(const ProductProfile &profile);
 
 /// Returns the folder of the secondary user stores, relative to the installation folder.
 QString userStoreFolder(const ProductProfile &profile);
 
-/// Returns true if a node's address in this file refers to the node itself. In other files, the
-/// address may refer to another service on the same host.
-bool holdsOwnAddress(const QString &path);
+/// Returns true for configuration files, such as carbon.xml, in which the node's IP address always
+/// means the node itself and can safely be replaced. In other files, the address may mean another
+/// service on the same host.
+bool isFileWithNodeAddress(const QString &path);
 /// Returns a regular expression that matches `address` unless it is part of a longer address.
 QString addressPattern(const QString &address);
 
-/// Returns the changes that turn the original files into a copy of a peer node's configuration,
-/// with the plan's edits applied on top.
+/// Returns the changes that configure `node` like an existing node (the peer): the peer's files
+/// replace the original files, and the settings of the plan are then applied to them.
 ///
 /// The peer is `node.templateNodeId`, or the node's own current installation if that is empty. Its
 /// snapshot or installation folder must be an absolute path. Fails if the peer is not in the plan,
