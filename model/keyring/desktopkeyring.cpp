@@ -14,15 +14,15 @@ namespace das {
 
 namespace {
 
-const QString kService = u"DAS Setup"_s;
+const QString kKeyringServiceName = u"DAS Setup"_s;
 
-/// Returns whether a D-Bus session bus exists. Without a session bus, the libraries that QtKeychain
-/// uses would start a new bus.
+/// Returns whether a D-Bus session bus exists. QtKeychain must not be called without one, because
+/// its libraries would start a new bus.
 bool hasSessionBus()
 {
-    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
+    const QString runtimeFolder = qEnvironmentVariable("XDG_RUNTIME_DIR");
     return !qEnvironmentVariableIsEmpty("DBUS_SESSION_BUS_ADDRESS") ||
-           (!runtime.isEmpty() && QFileInfo::exists(runtime + u"/bus"_s));
+           (!runtimeFolder.isEmpty() && QFileInfo::exists(runtimeFolder + u"/bus"_s));
 }
 
 KeyringReply::Kind replyKindForError(QKeychain::Error error)
@@ -58,23 +58,24 @@ void startJob(std::unique_ptr<Job> job, const QString &key, std::chrono::millise
         QTimer::singleShot(0, context, [done] { done({}); });
         return;
     }
-    const auto answer = [pendingCallback =
-                             std::make_shared<Keyring::Callback>(done)](const KeyringReply &reply) {
-        if (const Keyring::Callback callback = std::exchange(*pendingCallback, nullptr))
-            callback(reply);
-    };
+    const auto replyOnce =
+        [pendingCallback = std::make_shared<Keyring::Callback>(done)](const KeyringReply &reply) {
+            if (const Keyring::Callback callback = std::exchange(*pendingCallback, nullptr))
+                callback(reply);
+        };
     job->setKey(key);
     job->setInsecureFallback(false);
     QObject::connect(
-        job.get(), &QKeychain::Job::finished, context, [job = job.get(), answer, extractPassword] {
+        job.get(), &QKeychain::Job::finished, context,
+        [job = job.get(), replyOnce, extractPassword] {
             const KeyringReply::Kind kind = replyKindForError(job->error());
-            answer({kind, kind == KeyringReply::Done ? extractPassword(*job) : QString()});
+            replyOnce({kind, kind == KeyringReply::Done ? extractPassword(*job) : QString()});
         });
-    QTimer::singleShot(timeout, context, [answer] { answer({}); });
+    QTimer::singleShot(timeout, context, [replyOnce] { replyOnce({}); });
     job.release()->start();
 }
 
-QString noPassword(const QKeychain::Job & /*job*/)
+QString extractNoPassword(const QKeychain::Job & /*job*/)
 {
     return {};
 }
@@ -83,26 +84,28 @@ QString noPassword(const QKeychain::Job & /*job*/)
 
 void DesktopKeyring::read(const QString &key, const Callback &done)
 {
-    // When KWallet refuses a read, the job reports success with an empty password.
+    // An empty password is treated as a missing entry, because KWallet reports a refused read as a
+    // success with an empty password.
     const Callback onRead = [done](const KeyringReply &answer) {
         const bool isEmpty = answer.kind == KeyringReply::Done && answer.password.isEmpty();
         done(isEmpty ? KeyringReply{KeyringReply::Absent, {}} : answer);
     };
-    startJob(std::make_unique<QKeychain::ReadPasswordJob>(kService), key, m_timeout, &m_context,
-             onRead, [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
+    startJob(std::make_unique<QKeychain::ReadPasswordJob>(kKeyringServiceName), key, m_timeout,
+             &m_context, onRead,
+             [](const QKeychain::ReadPasswordJob &job) { return job.textData(); });
 }
 
 void DesktopKeyring::write(const QString &key, const QString &password, const Callback &done)
 {
-    auto job = std::make_unique<QKeychain::WritePasswordJob>(kService);
+    auto job = std::make_unique<QKeychain::WritePasswordJob>(kKeyringServiceName);
     job->setTextData(password);
-    startJob(std::move(job), key, m_timeout, &m_context, done, noPassword);
+    startJob(std::move(job), key, m_timeout, &m_context, done, extractNoPassword);
 }
 
 void DesktopKeyring::remove(const QString &key, const Callback &done)
 {
-    startJob(std::make_unique<QKeychain::DeletePasswordJob>(kService), key, m_timeout, &m_context,
-             done, noPassword);
+    startJob(std::make_unique<QKeychain::DeletePasswordJob>(kKeyringServiceName), key, m_timeout,
+             &m_context, done, extractNoPassword);
 }
 
 } // namespace das

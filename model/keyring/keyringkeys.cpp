@@ -10,7 +10,8 @@ namespace das {
 
 namespace {
 
-/// Percent-encodes a user name, so that no part of the name can be mistaken for the host.
+/// Percent-encodes a user name for a keyring key such as "mysql://USER@HOST:3306", so that an "@"
+/// in the name cannot be mistaken for the start of the host.
 QString percentEncoded(const QString &user)
 {
     return QString::fromLatin1(QUrl::toPercentEncoding(user));
@@ -22,7 +23,8 @@ QString databaseUserKey(DatabaseConnection connection, const QString &url, const
         connection.host = parts->host;
         connection.port = parts->port.toInt();
     }
-    // If each database is a user (schema), as in Oracle, all users may share one password.
+    // Oracle has one user (schema) per database. If the plan names no user, one keyring entry with
+    // the user "*" holds the password of all those users.
     const bool isForAllUsers = user.isEmpty() && connection.type->usesUserAsDatabase;
     if (connection.host.isEmpty() || (user.isEmpty() && !isForAllUsers))
         return {};
