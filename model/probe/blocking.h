@@ -42,16 +42,16 @@ class Watchdog {
 public:
     Watchdog(const ProbeRun &run, std::function<void()> interrupt)
         : m_thread([this, &run, interrupt = std::move(interrupt)] {
-              if (!run.waitUntil([this](int ms) { return m_isDone.tryAcquire(1, ms); }))
+              if (!run.waitUntil([this](int ms) { return m_doneSemaphore.tryAcquire(1, ms); }))
                   interrupt();
           })
     {
     }
-    ~Watchdog() { m_isDone.release(); }
+    ~Watchdog() { m_doneSemaphore.release(); }
     Q_DISABLE_COPY_MOVE(Watchdog)
 
 private:
-    QSemaphore m_isDone;
+    QSemaphore m_doneSemaphore;
     std::jthread m_thread;
 };
 

@@ -18,25 +18,26 @@ constexpr qint64 kHarmfulSkewMs = 30'000;
 CheckResult clockDifference(const QString &server, const QDateTime &serverTime,
                             const QDateTime &localTime, std::chrono::milliseconds resolution)
 {
-    // The server's time is rounded down, so its real time may be up to `resolution` later.
+    // The clock difference is only known as a range, because the server rounds its time down to a
+    // multiple of `resolution`.
     const qint64 minDifferenceMs = localTime.msecsTo(serverTime);
     const qint64 maxDifferenceMs = minDifferenceMs + resolution.count();
-    const qint64 difference =
+    const qint64 differenceMs =
         minDifferenceMs > 0 ? minDifferenceMs : std::min<qint64>(0, maxDifferenceMs);
     CheckResult result;
-    result.facts.insert(u"differenceMs"_s, difference);
-    const QString seconds = secondsText(std::chrono::milliseconds(std::abs(difference)));
-    if (std::abs(difference) <= kToleratedSkewMs) {
+    result.facts.insert(u"differenceMs"_s, differenceMs);
+    const QString seconds = secondsText(std::chrono::milliseconds(std::abs(differenceMs)));
+    if (std::abs(differenceMs) <= kToleratedSkewMs) {
         result.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
         return result;
     }
     result.status = ProbeStatus::Warned;
     result.summary =
-        difference > 0
+        differenceMs > 0
             ? Text::tr("The clock of %1 is %2 ahead of this computer's").arg(server, seconds)
             : Text::tr("The clock of %1 is %2 behind this computer's").arg(server, seconds);
     result.hint =
-        std::abs(difference) <= kHarmfulSkewMs
+        std::abs(differenceMs) <= kHarmfulSkewMs
             ? Text::tr("Synchronize the clocks of all hosts (NTP)")
             : Text::tr("Synchronize the clocks of all hosts (NTP) before the first start. "
                        "Otherwise HBase rejects region servers, and events get wrong times");

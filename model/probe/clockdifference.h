@@ -11,8 +11,8 @@ namespace das {
 /// Compares a server's clock with this computer's, and warns if they differ by more than a second.
 /// The nodes, HBase and the databases need synchronized clocks (facts: clustering, clocks).
 ///
-/// `resolution` is the precision of `serverTime`. The fact "differenceMs" of the result is positive
-/// if the server is ahead.
+/// `resolution` is the precision of `serverTime`. The value "differenceMs" in CheckResult::facts is
+/// positive if the server is ahead.
 CheckResult clockDifference(const QString &server, const QDateTime &serverTime,
                             const QDateTime &localTime, std::chrono::milliseconds resolution);
 

@@ -49,8 +49,8 @@ bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
 {
     // The time budget and cancellation are checked after each interval.
     constexpr int kPollIntervalMs = 50;
-    while (const int remaining = remainingMs()) {
-        if (waitFor(std::min(kPollIntervalMs, remaining)))
+    while (const int timeLeftMs = remainingMs()) {
+        if (waitFor(std::min(kPollIntervalMs, timeLeftMs)))
             return true;
     }
     return false;
@@ -59,14 +59,14 @@ bool ProbeRun::waitUntil(const std::function<bool(int ms)> &waitFor) const
 void ProbeRun::report(const QString &check, ProbeStatus status, const QString &summary,
                       const QString &hint, const QJsonObject &facts)
 {
-    const auto definition = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
-    Q_ASSERT(definition != m_task.checks.cend());
+    const auto checkDefinition = std::ranges::find(m_task.checks, check, &ProbeCheck::id);
+    Q_ASSERT(checkDefinition != m_task.checks.cend());
     const qint64 now = m_clock.elapsed();
     const std::chrono::milliseconds duration(now - m_lastReportMs);
     m_lastReportMs = now;
     m_reportedChecks.append(check);
     if (m_sink)
-        m_sink({m_task.probe, check, definition->title, m_task.target, m_task.where, status,
+        m_sink({m_task.probe, check, checkDefinition->title, m_task.target, m_task.where, status,
                 summary, hint, facts, duration});
 }
 

@@ -88,7 +88,7 @@ struct ProbeTask {
     QString probe;
     /// The server (host:port) or host name to test.
     QString target;
-    /// The key of the plan setting that names the target.
+    /// The key of the plan setting that names the tested server, such as "eventStore/hdfs".
     QString where;
     /// The checks of the task, in the order in which they are performed.
     QList<ProbeCheck> checks;
@@ -119,8 +119,8 @@ struct Probe {
     QList<ProbeTask> (*tasks)(const ProbeInput &input) = nullptr;
 };
 
-/// One execution of a ProbeTask. It tracks the time budget and cancellation, and passes on the
-/// reports. It belongs to the thread that runs the task.
+/// The context of one running connection test task. It tracks the time budget and cancellation, and
+/// forwards the results of the checks to a callback. Use it only in the thread that runs the task.
 class ProbeRun {
 public:
     using Sink = std::function<void(const ProbeReport &)>;
@@ -129,8 +129,9 @@ public:
     ProbeRun(ProbeTask task, std::chrono::milliseconds budget, Sink sink,
              CancelCheck isCancelled = {});
 
-    /// Returns a run with its own time budget for some steps of this run. The new run discards its
-    /// reports, is cancelled together with this run, and must not outlive it.
+    /// Returns a child run with a separate time budget, for limiting the duration of single steps.
+    /// The child discards its reports, is cancelled together with this run, and must not outlive
+    /// it.
     ProbeRun subRun(std::chrono::milliseconds budget) const;
 
     std::chrono::milliseconds budget() const { return m_budget; }

@@ -13,7 +13,8 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &only)
 {
     QList<ProbeTask> tasks;
     for (const Probe &probe : probeCatalog()) {
-        // The HBase test finds the HBase servers through ZooKeeper.
+        // Selecting the HBase test also selects the ZooKeeper test, because the HBase servers are
+        // found through ZooKeeper.
         const bool isNeededByHBase = probe.name == "zookeeper"_L1 && only.contains("hbase"_L1);
         if (only.isEmpty() || only.contains(probe.name) || isNeededByHBase)
             tasks.append(probe.tasks(input));

@@ -22,8 +22,8 @@ ProbeScope databaseScope(const ProbeInput &input)
     scope.plan.connections = input.plan.connections;
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
-    // The test depends on each node's local database, and on how many connections the nodes may
-    // open.
+    // Only the node settings that affect the database test are copied: those of the node's local
+    // database, and those that determine its number of connections.
     for (const NodePlan &node : input.plan.nodes) {
         NodePlan reducedNode;
         reducedNode.id = node.id;
@@ -42,8 +42,8 @@ ProbeScope databaseScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the scope of the ZooKeeper, HBase and HDFS tests. It includes the whole hosts table,
-/// because Hadoop may respond with any host name.
+/// Returns the plan settings on which the ZooKeeper, HBase and HDFS tests depend. They include all
+/// planned host addresses, because Hadoop may respond with any host name.
 ProbeScope hadoopScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
@@ -69,8 +69,8 @@ ProbeScope svnScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the scope of the Hosts test: all host names and ports of the plan, and the installation
-/// folders, in which the test looks for running nodes.
+/// Returns the plan settings on which the host name test depends: all host names and ports, and the
+/// installation folders, in which the test looks for running nodes.
 ProbeScope hostsScope(const ProbeInput &input)
 {
     ProbeScope scope;

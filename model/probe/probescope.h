@@ -8,8 +8,8 @@
 
 namespace das {
 
-/// The parts of a ProbeInput that one connection test depends on; all other plan settings have
-/// their default values. The test's results stay valid as long as its scope is unchanged.
+/// A copy of only those plan settings and passwords that one connection test depends on. The test's
+/// results stay valid as long as this copy is unchanged.
 struct ProbeScope {
     ClusterPlan plan;
     Secrets secrets;
@@ -19,8 +19,8 @@ struct ProbeScope {
     bool operator==(const ProbeScope &) const = default;
 };
 
-/// Returns the scope of the connection test named `probe`. For an unknown name, the scope is the
-/// whole input.
+/// Returns the plan settings and passwords on which the connection test named `probe` depends.
+/// Returns all of them for an unknown name.
 ProbeScope probeScope(const QString &probe, const ProbeInput &input);
 
 /// Returns the name of the first password that the connection test needs and `input` lacks, such as

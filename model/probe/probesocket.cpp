@@ -34,8 +34,9 @@ SocketFailure toSocketFailure(QAbstractSocket::SocketError error)
     }
 }
 
-/// Returns whether a waitFor...() call ended without a real error. Qt sets no error code if only
-/// TLS protocol data arrived, and Qt 6.8 may set none after a timeout on a busy computer.
+/// Returns whether a waitFor...() call of the socket only timed out. A missing error code also
+/// counts as a timeout: Qt sets none if only TLS protocol data arrived, and Qt 6.8 may set none on
+/// a busy computer.
 bool isPlainTimeout(const QAbstractSocket &socket)
 {
     return socket.error() == QAbstractSocket::SocketTimeoutError ||
@@ -128,11 +129,11 @@ bool ProbeSocket::waitUntil(const std::function<bool()> &isDone,
                             SocketFailure timeoutFailure)
 {
     bool hasFailed = false;
-    const bool isInTime = isDone() || m_run.waitUntil([&](int ms) {
+    const bool finishedInTime = isDone() || m_run.waitUntil([&](int ms) {
         hasFailed = !waitFor(ms) && !isPlainTimeout(*m_socket);
         return hasFailed || isDone();
     });
-    if (isInTime && !hasFailed)
+    if (finishedInTime && !hasFailed)
         return true;
     if (hasFailed)
         m_errorText = m_socket->errorString();

@@ -54,18 +54,19 @@ QList<TestedTarget> groupByTarget(const QList<ProbeReport> &reports)
     return targets;
 }
 
-/// Returns whether a target is unreachable: a check failed, and none passed or warned.
+/// Returns whether the tested server is unreachable: a check failed, and none passed or warned.
 bool isUnreachable(const QList<ProbeReport> &reports)
 {
-    const auto isResponse = [](const ProbeReport &report) {
+    const auto provesServerResponded = [](const ProbeReport &report) {
         return report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned;
     };
-    return worstStatus(reports) == ProbeStatus::Failed && std::ranges::none_of(reports, isResponse);
+    return worstStatus(reports) == ProbeStatus::Failed &&
+           std::ranges::none_of(reports, provesServerResponded);
 }
 
 /// Returns the numeric server version in the reports, such as "5.7.44" for "5.7.44-log". Skips
 /// MariaDB's prefix "5.5.5-". Returns an empty string if no report has a version.
-QString versionIn(const QList<ProbeReport> &reports)
+QString findServerVersion(const QList<ProbeReport> &reports)
 {
     static const QRegularExpression versionPattern(uR"(^(?:5\.5\.5-)?(\d+(?:\.\d+)*))"_s);
     for (const ProbeReport &report : reports) {
@@ -78,8 +79,8 @@ QString versionIn(const QList<ProbeReport> &reports)
     return {};
 }
 
-/// Applies a report to a diagram element if it is worse than the element's current mark. A passed
-/// Hosts test is ignored, because a resolvable name does not prove a connection.
+/// Updates the status mark of an element in the topology diagram if the report is worse than the
+/// current mark. A passed host name test is ignored, because it does not prove a connection.
 void applyReport(ElementState &element, const ProbeReport &worst)
 {
     const Mark mark = toDiagramMark(worst.status);
@@ -90,8 +91,8 @@ void applyReport(ElementState &element, const ProbeReport &worst)
     element.mark = std::max(element.mark, mark);
 }
 
-/// Applies the ZooKeeper reports to the HBase box. A failed server is only a warning there while a
-/// majority of the quorum works.
+/// Shows the ZooKeeper test results on the HBase box of the topology diagram. A failed ZooKeeper
+/// server is only a warning as long as a majority of the quorum works.
 void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &members)
 {
     const auto isDown = [](const TestedTarget &member) {
@@ -101,7 +102,8 @@ void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &members
     ElementState &hbase = state.elements[kHBaseBox];
     for (const TestedTarget &member : members) {
         ProbeReport worst = *worstReport(member.reports);
-        // A working ZooKeeper server does not prove that HBase works.
+        // Only problems are shown on the HBase box, because a working ZooKeeper server does not
+        // prove that HBase works.
         if (worst.status == ProbeStatus::Passed || worst.status == ProbeStatus::Skipped)
             continue;
         if (worst.status == ProbeStatus::Failed && 2 * failedCount < members.size())
@@ -113,8 +115,8 @@ void applyQuorumReports(TopologyState &state, const QList<TestedTarget> &members
     hbase.reachable = hbase.reachable && !areAllUnreachable;
 }
 
-/// Returns the ID of the diagram element that `report` concerns. `nodeIds` must be
-/// nodeBoxIds(plan).
+/// Returns the ID of the topology diagram's element that `report` concerns. `nodeIds` contains the
+/// IDs of the node boxes, as nodeBoxIds() returns them.
 QString elementOf(const ProbeReport &report, const ClusterPlan &plan, const QStringList &nodeIds)
 {
     if (report.probe == "zookeeper"_L1)
@@ -160,12 +162,13 @@ TopologyState withReports(TopologyState state, const ClusterPlan &plan,
             continue;
         ElementState &element = state.elements[id];
         applyReport(element, worst);
-        // The Hosts test only resolves a name, and does not contact the service.
+        // The host name test does not contact the service, so it cannot determine reachability or
+        // version.
         if (target.probe == "hosts"_L1)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
-            element.version = versionIn(target.reports);
+            element.version = findServerVersion(target.reports);
         for (const ProbeReport &report : target.reports) {
             if (element.product.isEmpty())
                 element.product = report.facts.value(u"product"_s).toString();

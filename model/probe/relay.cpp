@@ -18,8 +18,8 @@ constexpr qint64 kMaxBufferedBytes = 64 * 1024;
 
 Relay::Relay(ConnectionHandler handler)
 {
-    QSemaphore listening;
-    m_thread.reset(QThread::create([this, &listening, handler = std::move(handler)] {
+    QSemaphore listeningSemaphore;
+    m_thread.reset(QThread::create([this, &listeningSemaphore, handler = std::move(handler)] {
         QTcpServer server;
         server.setProxy(QNetworkProxy::NoProxy);
         server.listen(QHostAddress::LocalHost);
@@ -31,11 +31,11 @@ Relay::Relay(ConnectionHandler handler)
         });
         m_server = &server;
         m_port = server.serverPort();
-        listening.release();
+        listeningSemaphore.release();
         QEventLoop().exec();
     }));
     m_thread->start();
-    listening.acquire();
+    listeningSemaphore.acquire();
 }
 
 Relay::~Relay()

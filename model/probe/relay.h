@@ -17,7 +17,8 @@ namespace das {
 /// interrupted.
 class Relay {
 public:
-    /// Connects a new client to the server. The server connection must end with the client socket.
+    /// A callback that connects a newly accepted client to the real server. It must close the
+    /// server connection when the client socket is destroyed.
     using ConnectionHandler = std::function<void(QTcpSocket *client)>;
 
     /// Starts listening. `handler` is called in the relay's own thread for each client.

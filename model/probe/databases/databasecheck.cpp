@@ -104,60 +104,61 @@ QString abbreviatedList(const QStringList &names)
 
 CheckResult checkDatabasesExist(const ProbeInput &input, const FoundDatabases &found)
 {
-    QStringList present;
+    QStringList existingDatabases;
     QStringList missing;
-    QString caseHint;
+    QString letterCaseHint;
     for (const PlannedDatabase &planned : plannedDatabases(input.plan)) {
-        (found.names.contains(planned.name) ? present : missing).append(planned.name);
+        (found.names.contains(planned.name) ? existingDatabases : missing).append(planned.name);
         const qsizetype matchIndex = found.names.indexOf(QRegularExpression(
             QRegularExpression::anchoredPattern(QRegularExpression::escape(planned.name)),
             QRegularExpression::CaseInsensitiveOption));
         if (matchIndex >= 0 && missing.contains(planned.name))
-            caseHint = Text::tr("The server has %1. Names are case-sensitive. ")
-                           .arg(found.names[matchIndex]);
+            letterCaseHint = Text::tr("The server has %1. Names are case-sensitive. ")
+                                 .arg(found.names[matchIndex]);
     }
-    QStringList notCreatable = missing;
-    notCreatable.removeIf(
+    QStringList uncreatableDatabases = missing;
+    uncreatableDatabases.removeIf(
         [&found](const QString &name) { return found.mayCreate && found.mayCreate(name); });
-    const QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(present)},
+    const QJsonObject facts{{u"present"_s, QJsonArray::fromStringList(existingDatabases)},
                             {u"missing"_s, QJsonArray::fromStringList(missing)},
-                            {u"notCreatable"_s, QJsonArray::fromStringList(notCreatable)},
+                            {u"notCreatable"_s, QJsonArray::fromStringList(uncreatableDatabases)},
                             {u"tableCounts"_s, found.tableCounts}};
-    const QString totalCount = localizedNumber(present.size() + missing.size());
+    const QString totalCount = localizedNumber(existingDatabases.size() + missing.size());
     if (missing.isEmpty())
         return {ProbeStatus::Passed,
-                allDatabasesExistText(present.size(), found.tableCounts),
+                allDatabasesExistText(existingDatabases.size(), found.tableCounts),
                 {},
                 facts};
-    if (!notCreatable.isEmpty() && !found.account.isEmpty())
+    if (!uncreatableDatabases.isEmpty() && !found.account.isEmpty())
         return {ProbeStatus::Failed,
                 (found.hidesInaccessibleDatabases
                      ? Text::tr("%1 of %2 databases are missing, or not visible to %3, who cannot "
                                 "create them: %4")
                      : Text::tr("%1 of %2 databases are missing, and %3 cannot create them: %4"))
-                    .arg(localizedNumber(notCreatable.size()), totalCount, found.account,
-                         abbreviatedList(notCreatable)),
-                caseHint + found.remedy, facts};
-    return {notCreatable.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
+                    .arg(localizedNumber(uncreatableDatabases.size()), totalCount, found.account,
+                         abbreviatedList(uncreatableDatabases)),
+                letterCaseHint + found.remedy, facts};
+    return {uncreatableDatabases.isEmpty() ? ProbeStatus::Warned : ProbeStatus::Failed,
             Text::tr("%1 of %2 databases are missing: %3")
                 .arg(localizedNumber(missing.size()), totalCount, abbreviatedList(missing)),
-            caseHint + (notCreatable.isEmpty()
-                            ? Text::tr("%1 can create them: das-setup databases PLAN --create")
-                                  .arg(found.account)
-                            : found.remedy),
+            letterCaseHint +
+                (uncreatableDatabases.isEmpty()
+                     ? Text::tr("%1 can create them: das-setup databases PLAN --create")
+                           .arg(found.account)
+                     : found.remedy),
             facts};
 }
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimits &limits)
 {
     const qsizetype nodes = input.plan.nodes.size();
-    const qsizetype neededCount = nodes * limits.pools * kConnectionsPerPool;
-    const auto nextHundred = [](qsizetype number) {
-        constexpr qsizetype kStep = 100;
-        return number / kStep * kStep + kStep;
+    const qsizetype neededConnections = nodes * limits.pools * kConnectionsPerPool;
+    const auto roundUpToHundred = [](qsizetype number) {
+        constexpr qsizetype kRoundingStep = 100;
+        return number / kRoundingStep * kRoundingStep + kRoundingStep;
     };
     QJsonObject facts{{u"maxConnections"_s, limits.maxConnections},
-                      {u"needed"_s, neededCount},
+                      {u"needed"_s, neededConnections},
                       {u"nodes"_s, nodes},
                       {u"poolsPerNode"_s, limits.pools},
                       {u"maxActive"_s, kConnectionsPerPool},
@@ -167,30 +168,31 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
             .arg(localizedNumber(nodes), localizedNumber(pools),
                  localizedNumber(kConnectionsPerPool));
     };
-    if (limits.maxConnections < neededCount + limits.otherConnections) {
-        const qsizetype recommendedLimit = nextHundred(neededCount + limits.otherConnections);
+    if (limits.maxConnections < neededConnections + limits.otherConnections) {
+        const qsizetype recommendedLimit =
+            roundUpToHundred(neededConnections + limits.otherConnections);
         facts.insert(u"advised"_s, recommendedLimit);
         return {ProbeStatus::Warned,
                 Text::tr(
                     "The server allows %1 connections. This cluster may open %2, and others use %3")
-                    .arg(localizedNumber(limits.maxConnections), localizedNumber(neededCount),
+                    .arg(localizedNumber(limits.maxConnections), localizedNumber(neededConnections),
                          localizedNumber(limits.otherConnections)),
                 poolExplanation(limits.pools) + limits.remedy.arg(recommendedLimit), facts};
     }
     for (const SpecificConnectionLimit &specificLimit : limits.specificLimits) {
-        const qsizetype neededForLimit = nodes * specificLimit.pools * kConnectionsPerPool;
-        if (specificLimit.limit > 0 && specificLimit.limit < neededForLimit)
+        const qsizetype connectionsUnderLimit = nodes * specificLimit.pools * kConnectionsPerPool;
+        if (specificLimit.limit > 0 && specificLimit.limit < connectionsUnderLimit)
             return {ProbeStatus::Warned,
                     Text::tr("%1 can use %2 connections, but this cluster may open %3")
                         .arg(specificLimit.name, localizedNumber(specificLimit.limit),
-                             localizedNumber(neededForLimit)),
+                             localizedNumber(connectionsUnderLimit)),
                     poolExplanation(specificLimit.pools) +
-                        specificLimit.remedy(nextHundred(neededForLimit)),
+                        specificLimit.remedy(roundUpToHundred(connectionsUnderLimit)),
                     facts};
     }
     return {ProbeStatus::Passed,
             Text::tr("The server allows %1 connections. This cluster may open %2")
-                .arg(localizedNumber(limits.maxConnections), localizedNumber(neededCount)),
+                .arg(localizedNumber(limits.maxConnections), localizedNumber(neededConnections)),
             {},
             facts};
 }

@@ -12,7 +12,7 @@
 
 namespace das {
 
-/// The IDs of the checks that the different types of database server have in common.
+/// The IDs of the checks that every database connection test reports, whatever the server type.
 inline const QString kServerCheck = QStringLiteral("server");
 inline const QString kTlsCheck = QStringLiteral("tls");
 inline const QString kSignInCheck = QStringLiteral("sign-in");
@@ -68,11 +68,13 @@ struct TlsMode {
 /// Returns the server as host:port, such as "192.0.2.53:3306".
 QString databaseTarget(const DatabaseConnection &server);
 
-/// Reports the result of a check. Masks passwords in its string facts, which come from the server.
+/// Reports the result of a check to `run`. Masks passwords in the text values of `result.facts`,
+/// because those values come from the server.
 void reportResult(ProbeRun &run, const QString &check, const CheckResult &result);
 
-/// Reports the encryption check for a connection that uses TLS. Warns with `remedy` as the hint if
-/// the JDBC driver will verify the certificate, because this test does not.
+/// Reports the encryption check for a connection that uses TLS. If the nodes' JDBC driver will
+/// verify the server certificate, the result is a warning with the hint `remedy`, because this test
+/// does not verify the certificate.
 void reportEncrypted(ProbeRun &run, const TlsMode &tlsMode, const QString &version,
                      const QString &remedy, const QJsonObject &facts);
 
@@ -83,8 +85,8 @@ QString abbreviatedList(const QStringList &names);
 
 /// The databases that a connection test found on a server.
 struct FoundDatabases {
-    /// The names of the existing databases. A name that differs from the plan only in case causes a
-    /// hint.
+    /// The names of the existing databases. If a name differs from a planned name only in letter
+    /// case, the user is told that names are case-sensitive.
     QStringList names;
     /// The number of tables, keyed by database name.
     QJsonObject tableCounts;
@@ -106,12 +108,13 @@ struct SpecificConnectionLimit {
     QString name;
     /// The maximum number of connections. 0 means no limit.
     qsizetype limit = 0;
-    /// The number of connection pools per node that count towards the limit.
+    /// The number of connection pools that each node opens for this user or database.
     int pools = 0;
     /// Returns the hint that explains how to raise the limit to the given number.
     std::function<QString(qsizetype)> remedy;
 };
-/// The connection limits of a database server, and the demand on them.
+/// The connection limits of a database server, and the numbers of connections and pools that count
+/// against them.
 struct ConnectionLimits {
     qsizetype maxConnections = 0;
     /// The number of connections that other clients currently hold.

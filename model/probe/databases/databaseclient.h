@@ -11,8 +11,8 @@
 
 namespace das {
 
-/// Returns the SQL statements that create the tables of one database. `isStrict` selects the script
-/// for MySQL servers that reject zero dates (see StrictModeWorkaround).
+/// A callback that returns the SQL statements that create the tables of one database. If `isStrict`
+/// is true, it uses the SQL script for MySQL servers that reject the date 0000-00-00.
 using TableStatements = std::function<Result<QStringList>(bool isStrict)>;
 
 /// The operations for one type of database server. Each operation expects an input that contains a

@@ -33,8 +33,8 @@ Result<> createDatabasesOnServer(const ProbeInput &input, std::chrono::milliseco
 /// server.
 constexpr std::chrono::milliseconds kScriptBudget = std::chrono::minutes(2);
 
-/// Returns the statements of the table scripts for `sources`. Fails if a script is missing or
-/// invalid.
+/// Returns the SQL statements of the product's table creation scripts that `sources` select. Fails
+/// if a script is missing or invalid.
 Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts &scripts,
                                     const QList<TableSource> &sources, bool isStrict)
 {
@@ -58,7 +58,8 @@ Result<QStringList> tableStatements(const ProbeInput &input, const TableScripts 
 Result<> createTablesOnServer(const ProbeInput &input, const TableScripts &scripts,
                               const CancelCheck &isCancelled, QStringList &initializedDatabases)
 {
-    // Holds the first datasource of each database whose tables come from a script.
+    // Several datasources may share a database, so only one datasource per database is collected.
+    // Databases whose tables are not created by an SQL script are skipped.
     QList<PlannedDatasource> datasources;
     QHash<QString, QList<TableSource>> sources;
     for (const PlannedDatasource &datasource : plannedDatasources(input)) {

@@ -10,19 +10,18 @@
 
 namespace das {
 
-/// The SQL scripts of a product pack that create tables, by their paths below the folder of the
-/// analytics server.
+/// The contents of the product pack's SQL scripts that create tables, keyed by a relative path such
+/// as "dbscripts/mysql.sql".
 using TableScripts = QHash<QString, QByteArray>;
 
 /// Returns whether DAS Setup can create databases on this type of server. On other servers, an
 /// administrator must create them.
 bool canCreateDatabases(const DatabaseType &type);
 
-/// Creates the databases of the plan that its servers do not have, and changes nothing else. Leaves
-/// out servers on which their administrators do it (canCreateDatabases()).
-/// Returns the names of those that were created, in the order of plannedDatabases(); the others
-/// were there. Signs in as the plan's user with the password of `input`. Blocks within `budget` for
-/// each server, and ends soon after `isCancelled`, which is asked in other threads too, says true.
+/// Creates the databases of the plan that do not exist yet, and returns their names. Skips servers
+/// on which an administrator must create them (see canCreateDatabases()). Fails if a connection,
+/// sign-in or statement fails, or if one server takes longer than `budget`. `isCancelled` may be
+/// called from other threads.
 Result<QStringList> createMissingDatabases(const ProbeInput &input,
                                            std::chrono::milliseconds budget = kProbeBudget,
                                            const CancelCheck &isCancelled = {});

@@ -119,8 +119,8 @@ QByteArray hbaseCall(const HadoopMethod &method)
 
 Result<QString> parseHBaseResponse(const QByteArray &frame)
 {
-    QByteArray rest = frame;
-    const std::optional<QByteArray> bytes = takeDelimited(rest);
+    QByteArray remainingBytes = frame;
+    const std::optional<QByteArray> bytes = takeDelimited(remainingBytes);
     wire::HBaseResponseHeader header;
     if (!bytes || !header.ParseFromArray(bytes->constData(), int(bytes->size())))
         return fail(Text::tr("not a response of HBase"));
@@ -139,8 +139,8 @@ Result<qsizetype> hadoopFrameSize(const QByteArray &fourBytes)
 
 Result<HadoopReply> parseHadoopReply(const QByteArray &frame)
 {
-    QByteArray rest = frame;
-    const std::optional<QByteArray> bytes = takeDelimited(rest);
+    QByteArray remainingBytes = frame;
+    const std::optional<QByteArray> bytes = takeDelimited(remainingBytes);
     wire::RpcResponseHeader header;
     if (frame.size() > kMaxFrameLength || !bytes ||
         !header.ParseFromArray(bytes->constData(), int(bytes->size())) || !header.has_call_id() ||
@@ -155,8 +155,8 @@ Result<HadoopReply> parseHadoopReply(const QByteArray &frame)
     reply.errorDetail = header.error_detail();
     if (reply.status != HadoopStatus::Success)
         return reply;
-    const std::optional<QByteArray> body = takeDelimited(rest);
-    if (!body || !rest.isEmpty())
+    const std::optional<QByteArray> body = takeDelimited(remainingBytes);
+    if (!body || !remainingBytes.isEmpty())
         return fail(Text::tr("an incomplete response of Hadoop's RPC"));
     reply.body = *body;
     return reply;

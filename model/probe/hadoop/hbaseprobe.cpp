@@ -18,7 +18,8 @@ namespace das {
 
 namespace {
 
-/// These two RPC methods need no privileges, and succeed only once the HBase server is ready.
+/// The RPC methods with which the test pings HBase masters and region servers. They need no
+/// privileges, and succeed only once the server is ready.
 constexpr HadoopMethod kMasterPingMethod{"MasterService", "IsMasterRunning"};
 constexpr HadoopMethod kRegionServerPingMethod{"AdminService", "GetServerInfo"};
 
@@ -67,16 +68,17 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
     QStringList versions = registry.versions;
     std::ranges::sort(versions, {},
                       [](const QString &text) { return QVersionNumber::fromString(text); });
-    const QString oldest = run.redacted(versions.first());
-    const bool isOld = QVersionNumber::fromString(oldest) < QVersionNumber(1, 1, 2);
-    run.report(u"version"_s, isOld ? ProbeStatus::Warned : ProbeStatus::Passed,
-               Text::tr("HBase %1").arg(oldest),
-               isOld ? Text::tr("DAS needs HBase 1.1.2 or later") : QString(),
-               {{u"version"_s, oldest}});
+    const QString oldestVersion = run.redacted(versions.first());
+    const bool isVersionTooOld =
+        QVersionNumber::fromString(oldestVersion) < QVersionNumber(1, 1, 2);
+    run.report(u"version"_s, isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+               Text::tr("HBase %1").arg(oldestVersion),
+               isVersionTooOld ? Text::tr("DAS needs HBase 1.1.2 or later") : QString(),
+               {{u"version"_s, oldestVersion}});
 }
 
-/// Checks that the host names that HBase gives to its clients resolve, and that they agree with the
-/// plan. Returns false if a name does not resolve, in which case the remaining checks are skipped.
+/// Checks that the host names of the HBase servers resolve, and that their addresses match the
+/// plan. Returns false and skips the remaining checks if a name does not resolve.
 bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList names = registry.hosts();
@@ -91,8 +93,8 @@ bool checkHBaseHostNames(ProbeRun &run, const HBaseRegistry &registry)
     QStringList unresolvedNames;
     QStringList mismatches;
     for (qsizetype i = 0; i < names.size(); ++i) {
-        // A name with a planned address need not resolve here, because each node gets it in its
-        // hosts file.
+        // If the plan assigns an address to the name, the name need not resolve on this computer,
+        // because each node gets the address in its hosts file.
         const QString plannedAddress = run.task().hosts.value(names[i]);
         if (plannedAddress.isEmpty() && resolvedAddresses[i].isEmpty())
             unresolvedNames.append(names[i]);
@@ -137,7 +139,7 @@ bool isPlannedMaster(ProbeRun &run, const QString &plannedMaster, const HBaseSer
            *plannedAddress == *address;
 }
 
-QJsonObject masterFacts(const HBaseRegistry &registry)
+QJsonObject masterReportDetails(const HBaseRegistry &registry)
 {
     QStringList backupMasterNames;
     for (const HBaseServer &server : registry.backupMasters)
@@ -161,7 +163,7 @@ void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &pl
     if (const ProbeFault fault = pingHBaseServer(masterRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
         return run.report(u"master"_s, ProbeStatus::Failed, fault.summary, fault.hint,
-                          masterFacts(registry));
+                          masterReportDetails(registry));
     const bool differsFromPlan =
         !plannedMaster.isEmpty() && !isPlannedMaster(run, plannedMaster, master);
     run.report(u"master"_s, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
@@ -170,7 +172,7 @@ void checkMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &pl
                               "this is only a difference in the documents")
                          .arg(plannedMaster)
                    : QString(),
-               masterFacts(registry));
+               masterReportDetails(registry));
 }
 
 void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)

@@ -37,11 +37,11 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
     return address;
 }
 
-/// Returns the check result for a failed ZooKeeper request. Denied access is reported as Kerberos,
-/// because a secured HBase restricts some of its znodes.
+/// Returns the check result for a failed ZooKeeper request. If access was denied, the result names
+/// Kerberos as the cause, because a secured HBase restricts access to some of its znodes.
 CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &session)
 {
-    if (session.isForbidden())
+    if (session.wasAccessDenied())
         return {ProbeStatus::Failed, Text::tr("HBase requires Kerberos"),
                 Text::tr("DAS does not support it. Use an HBase whose "
                          "hbase.security.authentication is simple")};
@@ -176,8 +176,8 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const 
             address.error().hint});
     }
     ZooKeeperSession session(run);
-    if (const Result<> opened = session.open(*address, port); !opened)
-        return tl::unexpected(zooKeeperErrorResult(opened.error(), session));
+    if (const Result<> openResult = session.open(*address, port); !openResult)
+        return tl::unexpected(zooKeeperErrorResult(openResult.error(), session));
     const auto parent = session.children(kHBaseParentZnode);
     if (!parent)
         return tl::unexpected(zooKeeperErrorResult(parent.error(), session));

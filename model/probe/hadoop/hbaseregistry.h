@@ -27,8 +27,9 @@ struct HBaseRegistry {
 
     /// Returns the distinct host names of all masters and region servers.
     QStringList hosts() const;
-    /// Returns whether the server of hbase:meta is running. Clients need that table to find any
-    /// other. After a crash, ZooKeeper still names the old server while HBase waits for HDFS.
+    /// Returns whether the region server that hosts the catalog table hbase:meta is running.
+    /// Without that table, clients cannot find any other table. ZooKeeper may still name a server
+    /// that has crashed.
     bool isMetaTableServed() const;
 };
 

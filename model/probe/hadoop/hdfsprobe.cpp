@@ -26,7 +26,7 @@ constexpr HadoopMethod kServiceStatusMethod{"org.apache.hadoop.ha.HAServiceProto
 constexpr HadoopMethod kVersionMethod{"org.apache.hadoop.hdfs.server.protocol.NamenodeProtocol",
                                       "versionRequest"};
 constexpr HadoopMethod kFileInfoMethod{kClientProtocol, "getFileInfo"};
-constexpr int kSafeModeGet = 3;
+constexpr int kSafeModeQueryAction = 3;
 /// The NameNode port that is used if the hdfs:// URL has none.
 constexpr int kDefaultNameNodePort = 8020;
 /// The default web ports of a NameNode: 9870 since Hadoop 3, and 50070 before.
@@ -58,8 +58,8 @@ QString sizeText(quint64 bytes)
     return QLocale().formattedDataSize(qint64(bytes), 1, QLocale::DataSizeIecFormat);
 }
 
-/// Returns whether the target responds to an HTTP request as a web server. A web server often
-/// ignores an RPC call, because it waits for a complete request line.
+/// Returns whether the port belongs to a web server, by sending an HTTP request. This explains an
+/// unanswered RPC call: a web server keeps waiting for a complete request line.
 bool isWebServer(ProbeRun &run, const HdfsTarget &target)
 {
     ProbeSocket socket(run, target.host, target.port);
@@ -73,8 +73,9 @@ QString firstErrorLine(const HadoopReply &reply, const ProbeRun &run)
     return run.redacted(reply.message.section(u'\n', 0, 0));
 }
 
-/// Returns a more specific error than `fault` if the target may be an HA nameservice or is a web
-/// server. Otherwise returns `fault`.
+/// Improves the message of a failed NameNode connection if the URL may name a high-availability
+/// nameservice instead of a host, or if the port belongs to a web server. Otherwise returns
+/// `fault`.
 ProbeFault refineConnectionFault(const ProbeFault &fault, ProbeRun &run, const NameNode &nameNode,
                                  const HdfsTarget &target)
 {
@@ -89,17 +90,17 @@ ProbeFault refineConnectionFault(const ProbeFault &fault, ProbeRun &run, const N
     return fault;
 }
 
-/// Returns the error in the NameNode's first reply that prevents further calls. The summary is
-/// empty if there is none.
+/// Returns the error if the NameNode's first reply shows that all further calls would fail.
+/// Otherwise returns a ProbeFault with an empty summary.
 ProbeFault findFatalReplyFault(const HadoopReply &reply, const ProbeRun &run, const QString &server)
 {
-    constexpr int kNoSuchProtocol = 3;
+    constexpr int kNoSuchProtocolError = 3;
     if (reply.failedWith("AccessControlException"_L1) &&
         reply.message.contains("SIMPLE authentication is not enabled"_L1))
         return {Text::tr("%1 requires Kerberos").arg(server),
                 Text::tr("DAS does not support it. Use a cluster whose "
                          "hadoop.security.authentication is simple")};
-    if (reply.errorDetail == kNoSuchProtocol)
+    if (reply.errorDetail == kNoSuchProtocolError)
         return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
                 Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
     if (reply.failedWith("RetriableException"_L1))
@@ -113,7 +114,8 @@ ProbeFault findFatalReplyFault(const HadoopReply &reply, const ProbeRun &run, co
     return {};
 }
 
-/// Reports the server check with the Hadoop version, which a NameNode only shows to its superuser.
+/// Reports that the NameNode responds, together with its Hadoop version if available. A NameNode
+/// reveals its version only to the HDFS superuser.
 void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply &firstReply)
 {
     QJsonObject facts;
@@ -129,10 +131,10 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
                           facts);
     facts.insert(u"version"_s, versionText);
     // DAS needs Hadoop 2.6.0 or later (facts: event store, hdfs).
-    const bool isOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
-    run.report(u"server"_s, isOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+    const bool isVersionTooOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
+    run.report(u"server"_s, isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
                Text::tr("A NameNode of Hadoop %1").arg(versionText),
-               isOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
+               isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(), facts);
 }
 
 /// Reports the high-availability state of the NameNode. Returns false and skips the remaining
@@ -143,7 +145,8 @@ bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &st
                                         u"observer"_s};
     const auto status = parseReplyBody<wire::ServiceStatus>(nameNode.call(kServiceStatusMethod));
     QString state = stats.failedWith("StandbyException"_L1) ? u"standby"_s : u"active"_s;
-    // A working NameNode without high availability reports "initializing" or rejects the call.
+    // Only "standby" and "observer" override the assumed state, because a working NameNode without
+    // high availability reports "initializing" or rejects the call.
     if (status && status->state() > 1 && status->state() < stateNames.size())
         state = stateNames.at(status->state());
     if (state == "active"_L1) {
@@ -162,7 +165,7 @@ bool checkNameNodeState(ProbeRun &run, NameNode &nameNode, const HadoopReply &st
 void checkSafeMode(ProbeRun &run, NameNode &nameNode)
 {
     wire::SafeModeRequest request;
-    request.set_action(kSafeModeGet);
+    request.set_action(kSafeModeQueryAction);
     const ProbeResult<HadoopReply> rpcReply =
         nameNode.call(kSafeModeMethod, QByteArray::fromStdString(request.SerializeAsString()));
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);

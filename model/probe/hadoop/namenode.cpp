@@ -22,11 +22,12 @@ constexpr int kMaxFrames = 4;
 QStringList parseLiveDataNodes(const QByteArray &page)
 {
     const qsizetype body = page.indexOf("\r\n\r\n");
-    const QJsonValue bean =
+    const QJsonValue jmxBean =
         QJsonDocument::fromJson(page.sliced(std::max<qsizetype>(0, body)))[u"beans"_s][0];
-    // The value of LiveNodes is a string that itself contains a JSON document.
+    // LiveNodes is parsed separately, because its value is a string that contains another JSON
+    // document.
     const QJsonObject nodes =
-        QJsonDocument::fromJson(bean[u"LiveNodes"_s].toString().toUtf8()).object();
+        QJsonDocument::fromJson(jmxBean[u"LiveNodes"_s].toString().toUtf8()).object();
     QStringList addresses;
     for (const QJsonValue node : nodes)
         addresses.append(node[u"xferaddr"_s].toString());

@@ -12,10 +12,10 @@ namespace das {
 namespace {
 
 constexpr int kGreetingTimeoutMs = 4000;
-constexpr qsizetype kPasswordSize = 16;
+constexpr qsizetype kSessionPasswordSize = 16;
 /// A connect response contains the protocol version, the timeout, the session ID and the password
 /// with its length. Since ZooKeeper 3.4 it has one more byte.
-constexpr qsizetype kShortResponseSize = 4 + 4 + 8 + 4 + kPasswordSize;
+constexpr qsizetype kShortResponseSize = 4 + 4 + 8 + 4 + kSessionPasswordSize;
 constexpr qsizetype kLongResponseSize = kShortResponseSize + 1;
 /// The size limit for the output of the command "srvr", which normally has a few hundred bytes.
 constexpr qsizetype kMaxStatusLength = 4096;
@@ -31,11 +31,11 @@ void appendBigEndian(QByteArray &bytes, Number number)
 /// Returns ZooKeeper's closeSession request, including the length prefix.
 QByteArray closeSessionRequest()
 {
-    constexpr qint32 kCloseSession = -11;
+    constexpr qint32 kCloseSessionOpcode = -11;
     QByteArray bytes;
     appendBigEndian<qint32>(bytes, 8);
     appendBigEndian<qint32>(bytes, 1);
-    appendBigEndian<qint32>(bytes, kCloseSession);
+    appendBigEndian<qint32>(bytes, kCloseSessionOpcode);
     return bytes;
 }
 
@@ -67,8 +67,8 @@ QByteArray zooKeeperConnectRequest(int timeoutMs)
     appendBigEndian<qint64>(request, 0); // The ID of the last transaction that the client has seen.
     appendBigEndian<qint32>(request, timeoutMs);
     appendBigEndian<qint64>(request, 0); // The session ID 0 requests a new session.
-    appendBigEndian<qint32>(request, qint32(kPasswordSize));
-    request.append(kPasswordSize, '\0');
+    appendBigEndian<qint32>(request, qint32(kSessionPasswordSize));
+    request.append(kSessionPasswordSize, '\0');
     request.append('\0'); // The client does not accept a read-only server.
     QByteArray frame;
     appendBigEndian<qint32>(frame, qint32(request.size()));
@@ -90,7 +90,7 @@ qint64 zooKeeperSessionId(const QByteArray &response)
     const char *bytes = response.constData();
     if ((response.size() != kShortResponseSize && response.size() != kLongResponseSize) ||
         qFromBigEndian<qint32>(bytes) != 0 ||
-        qFromBigEndian<qint32>(bytes + 16) != qint32(kPasswordSize))
+        qFromBigEndian<qint32>(bytes + 16) != qint32(kSessionPasswordSize))
         return 0;
     return qFromBigEndian<qint64>(bytes + 8);
 }
@@ -149,7 +149,8 @@ Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host,
     ProbeSocket socket(run, host, port);
     if (!socket.connectToHost() || !socket.write("srvr"))
         return fail(socket.fault(u"ZooKeeper"_s).summary);
-    // The server closes the connection after its response, which ends the read.
+    // This read returns the whole status text, because the server closes the connection after
+    // sending it.
     return parseZooKeeperStatus(socket.read(kMaxStatusLength));
 }
 

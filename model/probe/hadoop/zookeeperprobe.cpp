@@ -64,7 +64,7 @@ void checkRole(ProbeRun &run, const QuorumMember &member)
                Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode), {}, facts);
 }
 
-void testMember(ProbeRun &run, const QuorumMember &member)
+void testQuorumMember(ProbeRun &run, const QuorumMember &member)
 {
     const ProbeResult<QString> address = readZooKeeperGreeting(run, member.host, member.port);
     if (!address) {
@@ -106,7 +106,7 @@ QList<ProbeTask> zooKeeperTasks(const ProbeInput &input)
                        {u"role"_s, Text::tr("Role")}},
                       hosts,
                       {},
-                      [member](ProbeRun &run) { testMember(run, member); }});
+                      [member](ProbeRun &run) { testQuorumMember(run, member); }});
     }
     return tasks;
 }

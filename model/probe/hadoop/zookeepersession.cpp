@@ -26,34 +26,36 @@ using AnswerPromise = std::promise<ZooKeeperAnswer>;
 
 /// Fulfils and deletes the AnswerPromise that was passed to libzookeeper as `context`. The library
 /// completes each request exactly once, at the latest when the session is closed.
-void deliver(const void *context, const ZooKeeperAnswer &answer)
+void fulfillAnswerPromise(const void *context, const ZooKeeperAnswer &answer)
 {
     const std::unique_ptr<AnswerPromise> promise(
         static_cast<AnswerPromise *>(const_cast<void *>(context)));
     promise->set_value(answer);
 }
 
-void dataArrived(int code, const char *value, int size, const Stat *, const void *context)
+void onDataReceived(int code, const char *value, int size, const Stat *, const void *context)
 {
     const bool hasData = code == ZOK && size > 0;
-    deliver(context, {.code = code, .data = hasData ? QByteArray(value, size) : QByteArray()});
+    fulfillAnswerPromise(context,
+                         {.code = code, .data = hasData ? QByteArray(value, size) : QByteArray()});
 }
 
-void namesArrived(int code, const String_vector *names, const void *context)
+void onChildrenReceived(int code, const String_vector *names, const void *context)
 {
     QStringList children;
     for (int i = 0; code == ZOK && names != nullptr && i < names->count; ++i)
         children.append(QString::fromUtf8(names->data[i]));
-    deliver(context, {.code = code, .children = children});
+    fulfillAnswerPromise(context, {.code = code, .children = children});
 }
 
-void stateChanged(zhandle_t *, int type, int state, const char *, void *connected)
+void onSessionStateChanged(zhandle_t *, int type, int state, const char *, void *connected)
 {
     if (type == ZOO_SESSION_EVENT && state == ZOO_CONNECTED_STATE)
         static_cast<QSemaphore *>(connected)->release();
 }
 
-/// Discards the log output of libzookeeper, whose return codes carry the relevant information.
+/// A log callback that discards libzookeeper's messages. Errors are detected by return codes
+/// instead.
 void discardLogMessage(const char *) {}
 
 } // namespace
@@ -62,10 +64,10 @@ ZooKeeperSession::~ZooKeeperSession()
 {
     if (m_handle == nullptr)
         return;
-    // zookeeper_close() blocks for seconds if the server hangs, so it then runs in a detached
-    // thread.
-    if (m_isHanging)
-        std::thread([handle = m_handle, keepAlive = m_connected] {
+    // If the server hangs, the session is closed in a detached thread, because zookeeper_close()
+    // would block for seconds.
+    if (m_isServerUnresponsive)
+        std::thread([handle = m_handle, keepAlive = m_connectedSemaphore] {
             zookeeper_close(handle);
         }).detach();
     else
@@ -75,12 +77,14 @@ ZooKeeperSession::~ZooKeeperSession()
 Result<> ZooKeeperSession::open(const QString &address, int port)
 {
     const QString server = hostPort(address, port);
-    m_handle = zookeeper_init2(server.toUtf8().constData(), stateChanged, kSessionTimeoutMs,
-                               nullptr, m_connected.get(), 0, discardLogMessage);
+    m_handle =
+        zookeeper_init2(server.toUtf8().constData(), onSessionStateChanged, kSessionTimeoutMs,
+                        nullptr, m_connectedSemaphore.get(), 0, discardLogMessage);
     if (m_handle == nullptr)
         return fail(Text::tr("%1 is not a valid ZooKeeper address").arg(server));
-    m_isHanging = !m_run.waitUntil([this](int ms) { return m_connected->tryAcquire(1, ms); });
-    if (m_isHanging)
+    m_isServerUnresponsive =
+        !m_run.waitUntil([this](int ms) { return m_connectedSemaphore->tryAcquire(1, ms); });
+    if (m_isServerUnresponsive)
         return fail(Text::tr("%1 does not open a session within %2")
                         .arg(server, secondsText(m_run.budget())));
     return {};
@@ -93,19 +97,19 @@ ZooKeeperSession::awaitResponse(const QString &path,
     auto *promise = new AnswerPromise;
     auto future = promise->get_future();
     if (const int sendError = sendRequest(promise); sendError != ZOK)
-        deliver(promise, {.code = sendError});
+        fulfillAnswerPromise(promise, {.code = sendError});
     if (!m_run.waitUntil([&future](int ms) {
             return future.wait_for(std::chrono::milliseconds(ms)) == std::future_status::ready;
         })) {
-        m_isHanging = true;
+        m_isServerUnresponsive = true;
         return fail(Text::tr("ZooKeeper did not respond for %1 within %2")
                         .arg(path, secondsText(m_run.budget())));
     }
     const ZooKeeperAnswer answer = future.get();
-    m_isForbidden = answer.code == ZNOAUTH;
+    m_wasAccessDenied = answer.code == ZNOAUTH;
     if (answer.code == ZNONODE)
         return std::nullopt;
-    if (m_isForbidden)
+    if (m_wasAccessDenied)
         return fail(Text::tr("ZooKeeper denies access to %1").arg(path));
     if (answer.code != ZOK)
         return fail(Text::tr("ZooKeeper cannot read %1: %2")
@@ -116,7 +120,7 @@ ZooKeeperSession::awaitResponse(const QString &path,
 Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
 {
     const auto answer = awaitResponse(path, [&](const void *context) {
-        return zoo_aget(m_handle, path.toUtf8().constData(), 0, dataArrived, context);
+        return zoo_aget(m_handle, path.toUtf8().constData(), 0, onDataReceived, context);
     });
     return answer.map(
         [](const auto &znode) { return znode ? std::optional(znode->data) : std::nullopt; });
@@ -125,7 +129,8 @@ Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
 Result<std::optional<QStringList>> ZooKeeperSession::children(const QString &path)
 {
     const auto answer = awaitResponse(path, [&](const void *context) {
-        return zoo_aget_children(m_handle, path.toUtf8().constData(), 0, namesArrived, context);
+        return zoo_aget_children(m_handle, path.toUtf8().constData(), 0, onChildrenReceived,
+                                 context);
     });
     return answer.map(
         [](const auto &znode) { return znode ? std::optional(znode->children) : std::nullopt; });

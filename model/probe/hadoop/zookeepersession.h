@@ -34,7 +34,7 @@ public:
     /// on a timeout, denied access or another ZooKeeper error.
     Result<std::optional<QStringList>> children(const QString &path);
     /// Returns whether ZooKeeper denied access in the last request.
-    bool isForbidden() const { return m_isForbidden; }
+    bool wasAccessDenied() const { return m_wasAccessDenied; }
 
 private:
     /// Calls `sendRequest` with a callback context and waits for the response. Returns std::nullopt
@@ -43,11 +43,11 @@ private:
     awaitResponse(const QString &path, const std::function<int(const void *context)> &sendRequest);
 
     ProbeRun &m_run;
-    std::shared_ptr<QSemaphore> m_connected = std::make_shared<QSemaphore>();
+    std::shared_ptr<QSemaphore> m_connectedSemaphore = std::make_shared<QSemaphore>();
     _zhandle *m_handle = nullptr;
     /// True after the server failed to respond within the time budget.
-    bool m_isHanging = false;
-    bool m_isForbidden = false;
+    bool m_isServerUnresponsive = false;
+    bool m_wasAccessDenied = false;
 };
 
 } // namespace das

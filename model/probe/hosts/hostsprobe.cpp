@@ -26,8 +26,8 @@ namespace {
 /// A host name that occurs in the plan.
 struct PlannedHostName {
     QString name;
-    /// The key of the first plan setting that contains the name.
-    QString planKey;
+    /// The key of the first plan setting that contains the host name, such as "eventStore/hdfs".
+    QString settingKey;
     /// The IP address that the plan assigns to the name. Empty if it assigns none.
     QString plannedAddress;
 
@@ -66,7 +66,7 @@ bool resolvesToPlannedAddress(const PlannedHostName &name, const ResolvedName &r
 
 /// Returns whether the name resolves to a loopback address although the plan assigns another
 /// address. checkLoopback() reports this case.
-bool isLoopbackClash(const PlannedHostName &name, const ResolvedName &resolved)
+bool isLoopbackDespitePlannedAddress(const PlannedHostName &name, const ResolvedName &resolved)
 {
     return !name.plannedAddress.isEmpty() && !isLoopback(name.plannedAddress) &&
            isLoopbackOnly(resolved);
@@ -82,8 +82,8 @@ CheckResult unresolvedNameResult(const PlannedHostName &name, const ResolvedName
         return {ProbeStatus::Warned, summary,
                 Text::tr("Each node gets the line “%1 %2” in its hosts file")
                     .arg(name.plannedAddress, name.name)};
-    // A name without a planned address belongs to an external service. A warning is enough, because
-    // the connection test of that service fails.
+    // The name belongs to an external service, such as a database server. This is only a warning,
+    // because the connection test of that service already reports the error.
     return {ProbeStatus::Warned, summary,
             Text::tr("Check the spelling, or add its address to the hosts table of the plan")};
 }
@@ -93,13 +93,13 @@ QList<PlannedHostName> plannedHostNames(const ClusterPlan &plan)
 {
     const QMap<QString, QString> plannedAddresses = plannedHostAddresses(plan);
     QList<PlannedHostName> names;
-    QStringList seen;
-    const auto addName = [&](const QString &text, const QString &planKey) {
+    QStringList seenNames;
+    const auto addName = [&](const QString &text, const QString &settingKey) {
         const QString name = text.trimmed();
-        if (name.isEmpty() || !QHostAddress(name).isNull() || seen.contains(name.toLower()))
+        if (name.isEmpty() || !QHostAddress(name).isNull() || seenNames.contains(name.toLower()))
             return;
-        seen.append(name.toLower());
-        names.append({name, planKey, plannedAddresses.value(name)});
+        seenNames.append(name.toLower());
+        names.append({name, settingKey, plannedAddresses.value(name)});
     };
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         const QString key = u"nodes/%1/"_s.arg(i);
@@ -130,7 +130,7 @@ CheckResult checkForwardLookup(const PlannedHostName &name, const ResolvedName &
     if (resolved.addresses.isEmpty())
         return unresolvedNameResult(name, resolved);
     const QString addressList = resolved.addresses.join(", "_L1);
-    if (isLoopbackClash(name, resolved))
+    if (isLoopbackDespitePlannedAddress(name, resolved))
         return {ProbeStatus::Skipped, Text::tr("It is this computer itself")};
     if (!name.plannedAddress.isEmpty() && !resolvesToPlannedAddress(name, resolved))
         return {ProbeStatus::Failed,
@@ -164,8 +164,8 @@ CheckResult checkReverseLookup(const PlannedHostName &name, const ResolvedName &
             Text::tr("The reverse DNS entry of %1 is %2").arg(address, resolved.reverseName)};
 }
 
-/// Checks that the name is not a loopback name, as Debian's line "127.0.1.1 NAME" in /etc/hosts
-/// makes it.
+/// Checks that the host name does not resolve to a loopback address. Debian's default line
+/// "127.0.1.1 NAME" in /etc/hosts is a common cause.
 CheckResult checkLoopback(const PlannedHostName &name, const ResolvedName &resolved)
 {
     if (!name.plannedAddress.isEmpty() && isLoopback(name.plannedAddress))
@@ -175,7 +175,7 @@ CheckResult checkLoopback(const PlannedHostName &name, const ResolvedName &resol
                 Text::tr("This is correct only if everything runs on one host")};
     if (resolved.addresses.isEmpty())
         return {ProbeStatus::Skipped, Text::tr("Not tested: it does not resolve here")};
-    if (isLoopbackClash(name, resolved))
+    if (isLoopbackDespitePlannedAddress(name, resolved))
         return {
             ProbeStatus::Failed,
             Text::tr(
@@ -203,7 +203,7 @@ const QString kPortsCheck = u"ports"_s;
 ///
 /// If the name server of this computer does not respond, every lookup waits for the full timeout.
 /// After several timeouts in a row, the remaining names are reported as unanswered at once.
-class SharedResolver {
+class FailFastResolver {
 public:
     ResolvedName resolve(const QString &name, const ProbeRun &run);
 
@@ -213,7 +213,7 @@ private:
     std::atomic<int> m_timeoutsInARow = 0;
 };
 
-ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
+ResolvedName FailFastResolver::resolve(const QString &name, const ProbeRun &run)
 {
     ResolvedName resolved;
     if (m_timeoutsInARow >= kMaxTimeoutsInARow) {
@@ -234,7 +234,7 @@ ResolvedName SharedResolver::resolve(const QString &name, const ProbeRun &run)
     return resolved;
 }
 
-void testName(const PlannedHostName &name, SharedResolver &resolver, ProbeRun &run)
+void testHostName(const PlannedHostName &name, FailFastResolver &resolver, ProbeRun &run)
 {
     const ResolvedName resolved = resolver.resolve(name.name, run);
     if (run.isCancelled())
@@ -242,10 +242,11 @@ void testName(const PlannedHostName &name, SharedResolver &resolver, ProbeRun &r
     QJsonObject facts{{u"addresses"_s, QJsonArray::fromStringList(resolved.addresses)}};
     if (!name.plannedAddress.isEmpty())
         facts.insert(u"planned"_s, name.plannedAddress);
-    const CheckResult forward = checkForwardLookup(name, resolved);
-    run.report(kForwardLookupCheck, forward.status, forward.summary, forward.hint, facts);
-    const CheckResult reverse = checkReverseLookup(name, resolved);
-    run.report(kReverseLookupCheck, reverse.status, reverse.summary, reverse.hint,
+    const CheckResult forwardResult = checkForwardLookup(name, resolved);
+    run.report(kForwardLookupCheck, forwardResult.status, forwardResult.summary, forwardResult.hint,
+               facts);
+    const CheckResult reverseResult = checkReverseLookup(name, resolved);
+    run.report(kReverseLookupCheck, reverseResult.status, reverseResult.summary, reverseResult.hint,
                resolved.reverseName.isEmpty()
                    ? QJsonObject()
                    : QJsonObject{{u"name"_s, run.redacted(resolved.reverseName)}});
@@ -270,8 +271,9 @@ QJsonArray portNumbers(const QList<EffectivePort> &ports)
     return numbers;
 }
 
-/// Returns the process ID of the server that runs in the node's installation folder, or 0. The PID
-/// file is in that folder, or in the subfolder that contains the launcher.
+/// Returns the process ID of the DAS server that runs in the node's installation folder, or 0 if
+/// none runs. `launcher` is the relative path of the start script, and is used to locate
+/// wso2carbon.pid.
 qint64 runningServerPid(const NodePlan &node, const QString &launcher)
 {
     if (const qint64 pid = serverOf(node.home + u"/wso2carbon.pid"_s))
@@ -285,46 +287,47 @@ qint64 runningServerPid(const NodePlan &node, const QString &launcher)
 void testPorts(const NodePlan &node, const QList<EffectivePort> &ports, const QString &launcher,
                ProbeRun &run)
 {
-    const QList<EffectivePort> taken = takenPorts(ports, node);
-    if (taken.isEmpty())
+    const QList<EffectivePort> occupiedPorts = takenPorts(ports, node);
+    if (occupiedPorts.isEmpty())
         return run.report(kPortsCheck, ProbeStatus::Passed,
                           Text::tr("All %1 ports of %2 are free").arg(ports.size()).arg(node.id));
-    const QJsonObject facts{{u"taken"_s, portNumbers(taken)}};
+    const QJsonObject facts{{u"taken"_s, portNumbers(occupiedPorts)}};
     if (const qint64 pid = runningServerPid(node, launcher))
         return run.report(kPortsCheck, ProbeStatus::Warned,
                           Text::tr("%1 is already running (process %2) and uses %3")
-                              .arg(node.id, QString::number(pid), portsText(taken)),
+                              .arg(node.id, QString::number(pid), portsText(occupiedPorts)),
                           Text::tr("Stop it before its files are replaced"), facts);
-    const bool isNeeded = std::ranges::any_of(
-        taken, [](const EffectivePort &port) { return port.audience != "none"_L1; });
+    const bool isRequiredPortTaken = std::ranges::any_of(
+        occupiedPorts, [](const EffectivePort &port) { return port.audience != "none"_L1; });
     run.report(
-        kPortsCheck, isNeeded ? ProbeStatus::Failed : ProbeStatus::Warned,
+        kPortsCheck, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
         Text::tr("Another program on this computer uses ports of %1: %2")
-            .arg(node.id, portsText(taken)),
+            .arg(node.id, portsText(occupiedPorts)),
         Text::tr("Find it with “ss -ltnp” and stop it, or use another port or port offset for %1")
             .arg(node.id),
         facts);
 }
 
-ProbeTask nameTask(const PlannedHostName &name, const std::shared_ptr<SharedResolver> &resolver)
+ProbeTask createHostNameTask(const PlannedHostName &name,
+                             const std::shared_ptr<FailFastResolver> &resolver)
 {
     return {kHostsProbe,
             name.name,
-            name.planKey,
+            name.settingKey,
             {{kForwardLookupCheck, Text::tr("Name to address")},
              {kReverseLookupCheck, Text::tr("Address to name")},
              {kLoopbackCheck, Text::tr("Loopback")}},
             {},
             {},
-            [name, resolver](ProbeRun &run) { testName(name, *resolver, run); }};
+            [name, resolver](ProbeRun &run) { testHostName(name, *resolver, run); }};
 }
 
 QList<ProbeTask> hostsTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
-    const auto resolver = std::make_shared<SharedResolver>();
+    const auto resolver = std::make_shared<FailFastResolver>();
     for (const PlannedHostName &name : plannedHostNames(input.plan))
-        tasks.append(nameTask(name, resolver));
+        tasks.append(createHostNameTask(name, resolver));
     if (input.profile == nullptr)
         return tasks;
     const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();

@@ -16,8 +16,9 @@ bool isPortTaken(const QString &address, int port);
 /// Returns whether `address` is a loopback address or one of this computer's `localAddresses`.
 bool isLocalAddress(const QString &address, const QList<QHostAddress> &localAddresses);
 
-/// Returns the ports of the node that are already in use on this computer. The cluster port is
-/// tested at the node's address (facts: clustering, port), and the others at all addresses.
+/// Returns the ports of the node that are already in use on this computer. The Hazelcast port is
+/// tested only at the node's own address (facts: clustering, port), and the other ports at all
+/// addresses.
 QList<EffectivePort> takenPorts(const QList<EffectivePort> &ports, const NodePlan &node);
 
 } // namespace das

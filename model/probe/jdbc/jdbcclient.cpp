@@ -18,14 +18,15 @@ namespace {
 QString javaProgram()
 {
     const QString javaHome = qEnvironmentVariable("JAVA_HOME");
-    const QString javaInHome =
+    const QString javaFromJavaHome =
         javaHome.isEmpty() ? QString()
                            : QStandardPaths::findExecutable(u"java"_s, {javaHome + u"/bin"_s});
-    return javaInHome.isEmpty() ? QStandardPaths::findExecutable(u"java"_s) : javaInHome;
+    return javaFromJavaHome.isEmpty() ? QStandardPaths::findExecutable(u"java"_s)
+                                      : javaFromJavaHome;
 }
 
-/// Returns one datasource for each combination of URL and user, omitting missing databases. Only
-/// the first node's local registry is included.
+/// Returns the datasources that the JDBC test opens: one for each combination of URL and user.
+/// Omits missing databases, and the local registries of all nodes but the first.
 QList<PlannedDatasource> datasourcesToOpen(const ProbeInput &input,
                                            const QStringList &missingDatabases)
 {
@@ -73,7 +74,8 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
 std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeInput &input,
                                               const QStringList &missingDatabases, int relayPort)
 {
-    // Java cannot see the plan's hosts table, so the host name is replaced with its address.
+    // The plan may assign an IP address to the host name that Java's resolver does not know, so the
+    // JDBC driver gets the address instead of the name.
     ProbeInput resolvedInput = input;
     DatabaseConnection &server = resolvedInput.plan.connection();
     server.host = run.task().hosts.value(server.host, server.host);

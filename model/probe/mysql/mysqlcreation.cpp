@@ -86,7 +86,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
     if (!session.open(mySqlCredentials(datasourceInput, *handshake)) ||
         !session.query(u"USE "_s + name))
         return failWithFault(sessionFault(session, datasourceInput, run));
-    // The lock keeps two DAS Setup processes from creating and dropping each other's tables.
+    // A named MySQL lock prevents two DAS Setup processes from creating the same tables at once,
+    // where the one that fails would drop the tables of the other.
     if (firstCell(session.query(
             u"SELECT GET_LOCK(LEFT(CONCAT('das-setup ', DATABASE()), 64), 30)"_s)) != "1"_L1)
         return fail(Text::tr("Another program is creating its tables. Try again later"));
@@ -96,7 +97,8 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         return failWithFault(sessionFault(session, datasourceInput, run));
     if (tableCount != "0"_L1)
         return false;
-    // The older table script uses zero dates as defaults (facts: databases, mysql scripts).
+    // NO_ZERO_DATE is turned off for this session, because dbscripts/mysql.sql uses zero dates as
+    // column defaults (facts: databases, mysql scripts).
     const bool refusesZeroDates =
         firstCell(session.query(u"SELECT @@GLOBAL.sql_mode LIKE '%NO_ZERO_DATE%'"_s)) == "1"_L1;
     session.query(

@@ -25,7 +25,8 @@ CheckResult checkMariaDbDriver(const JarSurvey &jar, const QString &urlOptions)
     return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
 }
 
-/// Checks that the driver class is set and belongs to the jar. The summary is empty if it does.
+/// Checks that the JDBC driver class is set and belongs to the driver jar. Returns a result with an
+/// empty summary if there is no problem.
 CheckResult checkDriverClass(const JarSurvey &jar, const QString &driverClass)
 {
     if (driverClass.isEmpty())
@@ -97,7 +98,7 @@ CheckResult driverTooOldResult(const MySqlServer &server, const JarSurvey &jar,
 ///
 /// Without TLS, the SHA-256 authentication plugins need the server's public key. The server caches
 /// a successful sign-in, so the driver may only fail after the next server restart.
-bool needsPublicKey(const ProbeInput &input, const MySqlServer &server)
+bool needsPublicKeyRetrieval(const ProbeInput &input, const MySqlServer &server)
 {
     return !server.isEncrypted &&
            (server.authPlugin == "caching_sha2_password"_L1 ||
@@ -120,7 +121,7 @@ CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer 
     if (!minimumVersion.isNull() &&
         (isVersionUnknown || (!jar.version.isNull() && jar.version < minimumVersion)))
         return driverTooOldResult(server, jar, minimumVersion);
-    if (needsPublicKey(input, server))
+    if (needsPublicKeyRetrieval(input, server))
         return {
             ProbeStatus::Warned,
             Text::tr("The driver rejects %1 without encryption until another client has signed in")

@@ -15,7 +15,7 @@ namespace {
 const QLatin1StringView kAllPrivileges{"ALL PRIVILEGES"};
 
 /// Reads the quoted or unquoted identifier at `position`, and advances `position` past it.
-QString takeName(QStringView text, qsizetype &position)
+QString readIdentifier(QStringView text, qsizetype &position)
 {
     if (position >= text.size())
         return {};
@@ -107,7 +107,7 @@ std::optional<MySqlGrant> parseGrant(const QString &text)
     const qsizetype begin = std::min(onIndex, grant.isRevoked ? kRevoke.size() : kGrant.size());
     grant.privileges = parsePrivileges(line.sliced(begin, onIndex - begin));
     qsizetype position = onIndex + kOnKeyword.size();
-    grant.database = takeName(line, position);
+    grant.database = readIdentifier(line, position);
     // Only grants on a whole database end in ".*". Grants on tables and routines are ignored.
     if (!line.sliced(std::min(position, line.size())).startsWith(".* "_L1))
         return {};
@@ -124,23 +124,23 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool isLiteral)
     // After a mismatch, matching backtracks to the last % and lets it match one more character.
     qsizetype patternIndex = 0;
     qsizetype nameIndex = 0;
-    qsizetype percentIndex = -1;
-    qsizetype nameIndexAtPercent = 0;
+    qsizetype wildcardIndex = -1;
+    qsizetype nameIndexAtWildcard = 0;
     while (nameIndex < name.size()) {
         const bool isEscaped =
             patternIndex + 1 < pattern.size() && pattern.at(patternIndex) == u'\\';
-        const qsizetype width = isEscaped ? 2 : 1;
+        const qsizetype tokenLength = isEscaped ? 2 : 1;
         if (patternIndex < pattern.size() && !isEscaped && pattern.at(patternIndex) == u'%') {
-            percentIndex = patternIndex++;
-            nameIndexAtPercent = nameIndex;
+            wildcardIndex = patternIndex++;
+            nameIndexAtWildcard = nameIndex;
         } else if (patternIndex < pattern.size() &&
                    ((!isEscaped && pattern.at(patternIndex) == u'_') ||
-                    pattern.at(patternIndex + width - 1) == name.at(nameIndex))) {
-            patternIndex += width;
+                    pattern.at(patternIndex + tokenLength - 1) == name.at(nameIndex))) {
+            patternIndex += tokenLength;
             ++nameIndex;
-        } else if (percentIndex >= 0) {
-            patternIndex = percentIndex + 1;
-            nameIndex = ++nameIndexAtPercent;
+        } else if (wildcardIndex >= 0) {
+            patternIndex = wildcardIndex + 1;
+            nameIndex = ++nameIndexAtWildcard;
         } else {
             return false;
         }
@@ -152,7 +152,7 @@ bool matchesLikePattern(QStringView pattern, QStringView name, bool isLiteral)
 
 /// Ranks a database pattern by the index of its first wildcard. A higher value is more specific,
 /// and a pattern without wildcards has the highest value.
-qsizetype specificity(const QString &pattern, const GrantMatching &matching)
+qsizetype patternSpecificity(const QString &pattern, const GrantMatching &matching)
 {
     if (matching.hasLiteralWildcards)
         return std::numeric_limits<qsizetype>::max();
@@ -178,8 +178,8 @@ QSet<QString> granteePrivileges(const QList<MySqlGrant> &grants, const QString &
             privileges.unite({grant.privileges.cbegin(), grant.privileges.cend()});
         else if (grantCovers(grant.database, database, matching) &&
                  (mostSpecificGrant == nullptr ||
-                  specificity(grant.database, matching) >
-                      specificity(mostSpecificGrant->database, matching)))
+                  patternSpecificity(grant.database, matching) >
+                      patternSpecificity(mostSpecificGrant->database, matching)))
             mostSpecificGrant = &grant;
     }
     if (privileges.contains(kAllPrivileges)) {

@@ -11,13 +11,13 @@ namespace das {
 namespace {
 
 constexpr qsizetype kHeaderSize = 4;
-/// The longest greeting that is accepted, in bytes. Data of other protocols, read as a MySQL packet
-/// header, usually gives a length of megabytes.
+/// The longest MySQL greeting packet that is accepted, in bytes. The limit detects other protocols,
+/// whose first bytes usually decode as a packet length of several megabytes.
 constexpr qsizetype kMaxGreetingLength = 4096;
 constexpr quint16 kTlsCapability = 0x0800;
 constexpr quint32 kPluginAuthCapability = 0x00080000;
-constexpr char kProtocol10 = '\x0a';
-constexpr char kErrorPacket = '\xff';
+constexpr char kProtocolVersion10 = '\x0a';
+constexpr char kErrorPacketMarker = '\xff';
 
 quint16 readUInt16(const QByteArray &bytes, qsizetype offset)
 {
@@ -59,7 +59,8 @@ QString MySqlVersion::text() const
 
 MySqlVersion mySqlVersion(QStringView text)
 {
-    // MariaDB 10 prefixes its version with "5.5.5-", because replicas would read 10 as version 1.
+    // The pattern allows for the prefix "5.5.5-", which MariaDB 10 puts before its real version for
+    // compatibility with old MySQL replicas.
     static const QRegularExpression pattern(
         u"\\A(?:5\\.5\\.5-(?=\\d))?(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?"_s);
     const QRegularExpressionMatch match = pattern.match(text);
@@ -85,10 +86,10 @@ Result<MySqlGreeting> parseGreeting(const QByteArray &body)
     constexpr qsizetype kBytesBeforeCapabilities = 4 + 8 + 1;
     constexpr qsizetype kBytesBeforeChallenge = 2 + 1 + 2 + 2 + 1 + 10;
     const Error notMySqlError{u"no greeting of a MySQL server"_s, {}, 0};
-    if (body.size() >= 3 && body.front() == kErrorPacket)
+    if (body.size() >= 3 && body.front() == kErrorPacketMarker)
         return parseErrorPacket(body);
     const qsizetype versionEnd = body.indexOf('\0');
-    if (!body.startsWith(kProtocol10) || versionEnd < 2)
+    if (!body.startsWith(kProtocolVersion10) || versionEnd < 2)
         return tl::unexpected(notMySqlError);
     const qsizetype capabilitiesOffset = versionEnd + 1 + kBytesBeforeCapabilities;
     if (body.size() < capabilitiesOffset + 2)

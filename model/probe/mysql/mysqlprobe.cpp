@@ -55,7 +55,8 @@ void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
     if (driverUsesTls && isClientLibraryError(session.errorCode()))
         return run.report(kTlsCheck, ProbeStatus::Skipped,
                           Text::tr("The connection ended before this check"));
-    // The client library no longer has the TLS version after the server has denied access.
+    // Falls back to the plain text "TLS", because the client library discards the TLS version when
+    // the server denies access.
     const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
     const QJsonObject facts{{u"offered"_s, true},
                             {u"used"_s, driverUsesTls},

@@ -148,7 +148,7 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
 
 CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &server)
 {
-    // Threads_connected includes the connection of this test.
+    // One connection is subtracted, because Threads_connected includes the connection of this test.
     const qsizetype otherConnections =
         std::max(0, server.status.value(u"threads_connected"_s).toInt() - 1);
     const int pools = connectionPools(input.profile, input.plan);

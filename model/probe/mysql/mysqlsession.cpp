@@ -71,8 +71,9 @@ void MySqlSession::interrupt(int descriptor)
     ::shutdown(descriptor, SHUT_RDWR);
 }
 
-/// Waits for the server's greeting and returns whether it no longer offers TLS. The greeting stays
-/// in the socket for the client library, which does not reliably enforce TLS by itself.
+/// Returns true if the server's greeting does not offer TLS although an earlier connection did. The
+/// client library does not reliably enforce TLS itself. This function only peeks at the greeting,
+/// so the library can still read it.
 bool MySqlSession::isTlsWithdrawn()
 {
     constexpr qsizetype kPacketHeaderBytes = 4;
@@ -100,7 +101,8 @@ bool MySqlSession::open(const MySqlCredentials &credentials)
     int events = mysql_real_connect_start(&connected, m_mysql, address.constData(),
                                           user.constData(), password.constData(), nullptr,
                                           unsigned(credentials.port), nullptr, 0);
-    // With TLS, even the non-blocking calls of the client library can block.
+    // With TLS, even the non-blocking calls of the client library can block, so a watchdog must
+    // enforce the time budget.
     if (events != 0 && credentials.useTls) {
         m_watchdogSocket = ::fcntl(int(mysql_get_socket(m_mysql)), F_DUPFD_CLOEXEC, 0);
         m_watchdog.emplace(m_run, [this] { interrupt(m_watchdogSocket); });

@@ -66,7 +66,8 @@ private:
     std::atomic<bool> m_isTimeUp = false;
     /// True if the server offered TLS on an earlier connection, but not on this one.
     bool m_isTlsWithdrawn = false;
-    /// A duplicate of the socket descriptor, which stays valid when the library closes its own.
+    /// A duplicate of the socket descriptor, with which the watchdog interrupts a blocked call. It
+    /// stays valid when the client library closes its own descriptor.
     int m_watchdogSocket = -1;
     std::optional<Watchdog> m_watchdog;
 };

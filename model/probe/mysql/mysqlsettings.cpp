@@ -46,7 +46,8 @@ bool hasTable(const MySqlServer &server, const PlannedDatabase &database,
     });
 }
 
-/// The server's table script creates the registry tables first and the user tables last.
+/// Returns whether the database contains the WSO2 registry tables. The product's SQL script creates
+/// them before the user tables, so registry tables alone indicate an interrupted script.
 bool hasRegistryTables(const MySqlServer &server, const PlannedDatabase &database)
 {
     return hasTable(server, database, {u"REG_PATH"_s});
@@ -56,7 +57,7 @@ bool hasUserTables(const MySqlServer &server, const PlannedDatabase &database)
     return hasTable(server, database, {u"UM_USER"_s, u"UM_SYSTEM_USER"_s});
 }
 
-/// Returns whether the database already contains the tables that its table script creates.
+/// Returns whether the product's SQL script has already created its tables in the database.
 bool hasScriptTables(const MySqlServer &server, const PlannedDatabase &database)
 {
     switch (database.tables) {
@@ -73,7 +74,8 @@ bool hasScriptTables(const MySqlServer &server, const PlannedDatabase &database)
 }
 
 /// Returns whether the product stores events in MyISAM tables (facts: databases, kinds of table).
-/// Up to DAS 3.0.1 all record stores use MyISAM; later only the write-optimised store does.
+/// Up to DAS 3.0.1, all event data is stored in MyISAM tables. Later versions use MyISAM only for
+/// the write-optimised event store.
 bool usesMyIsam(const ProbeInput &input)
 {
     return !profileOrEmpty(input).traits.writeOptimizedStore ||
@@ -87,10 +89,10 @@ bool refusesZeroDates(const MySqlServer &server)
 
 /// The length in characters of the longest index key of the table AN_FS_PATH in DAS 3.0.0
 /// (facts: databases, character sets).
-constexpr int kFileSystemKeyLength = 256;
-constexpr int kMyIsamKeyBytes = 1000;
+constexpr int kFilePathIndexKeyLength = 256;
+constexpr int kMaxMyIsamKeyBytes = 1000;
 
-bool holdsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
+bool storesAnalyticsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 {
     return profileOrEmpty(input).traits.analyticsFileSystem &&
            input.plan.eventStore.kind == EventStoreKind::Database &&
@@ -99,7 +101,7 @@ bool holdsFileSystem(const ProbeInput &input, const PlannedDatabase &database)
 
 /// Returns whether the database gets tables with ten VARCHAR(4000) columns. Such rows only fit into
 /// the 65535-byte row limit of InnoDB and MyISAM with a single-byte character set.
-bool holdsWideRecords(const ProbeInput &input, const PlannedDatabase &database)
+bool hasWideRowTables(const ProbeInput &input, const PlannedDatabase &database)
 {
     return hasWideRecords(profileOrEmpty(input)) && database.tables == TableSource::Product;
 }
@@ -116,29 +118,31 @@ std::optional<CheckResult> findEncodingIssue(const ProbeInput &input, const MySq
         return {};
     const QString hint = Text::tr("Before it has tables: ALTER DATABASE %1 CHARACTER SET latin1")
                              .arg(u'`' + QString(name).replace(u'`', u"``"_s) + u'`');
-    const auto tooLongResult = [&](const QString &errorCode) {
+    const auto sizeLimitFailure = [&](const QString &errorCode) {
         return CheckResult{ProbeStatus::Failed,
                            Text::tr("%1 is %2: its tables would fail with error %3")
                                .arg(database.name, characterSet, errorCode),
                            hint};
     };
-    if (holdsWideRecords(input, database))
-        return tooLongResult(u"1118"_s);
-    if (holdsFileSystem(input, database) &&
-        kFileSystemKeyLength * bytesPerCharacter > kMyIsamKeyBytes)
-        return tooLongResult(u"1071"_s);
-    // The tables of the Spark scripts have keys of up to eight text columns.
+    if (hasWideRowTables(input, database))
+        return sizeLimitFailure(u"1118"_s);
+    if (storesAnalyticsFileSystem(input, database) &&
+        kFilePathIndexKeyLength * bytesPerCharacter > kMaxMyIsamKeyBytes)
+        return sizeLimitFailure(u"1071"_s);
+    // The tables that the product's Spark scripts create have keys of up to eight text columns,
+    // which are too long with a multi-byte character set (MySQL error 1071).
     if (database.tables == TableSource::SparkScripts)
-        return tooLongResult(u"1071"_s);
+        return sizeLimitFailure(u"1071"_s);
     if (database.tables != TableSource::ServerScript)
         return {};
-    // MySQL 5.5 automatically shortens utf8 index keys that are too long.
+    // A server with the 767-byte key limit cannot create the indexes. The exception is MySQL 5.5
+    // with utf8, which shortens long index keys automatically.
     if (!server.supportsLongKeys() &&
         (bytesPerCharacter > 3 || server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6)))
-        return tooLongResult(server.variables.contains(u"innodb_large_prefix"_s) &&
-                                     !server.isOn(u"innodb_large_prefix"_s)
-                                 ? u"1071"_s
-                                 : u"1709"_s);
+        return sizeLimitFailure(server.variables.contains(u"innodb_large_prefix"_s) &&
+                                        !server.isOn(u"innodb_large_prefix"_s)
+                                    ? u"1071"_s
+                                    : u"1709"_s);
     if (!profileOrEmpty(input).traits.strictScript)
         return CheckResult{ProbeStatus::Warned,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
@@ -223,8 +227,8 @@ QList<CheckResult> findClockIssues(const MySqlServer &server)
              Text::tr("Synchronize the clocks of all hosts (NTP)")}};
 }
 
-/// Warns if a table script was interrupted, because the script cannot be run a second time
-/// (facts: databases, tables).
+/// Warns if a database contains only some of the product's tables. The SQL script that creates them
+/// was then interrupted, and it cannot be run a second time (facts: databases, tables).
 QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
                                              const PlannedDatabase &database)
 {
@@ -237,9 +241,9 @@ QList<CheckResult> findIncompleteTableIssues(const MySqlServer &server,
              Text::tr("Drop %1 and create it again before you run its script").arg(database.name)}};
 }
 
-/// Returns the warning for a server whose sql_mode rejects the zero dates in mysql.sql. The script
-/// for MySQL 5.7 works there; product versions without that script need a session that allows zero
-/// dates (facts: databases, mysql scripts).
+/// Returns the warning for a server whose sql_mode rejects the zero dates in dbscripts/mysql.sql.
+/// The hint tells the user to run `script` by hand, and to relax sql_mode if the product has no
+/// script for MySQL 5.7 (facts: databases, mysql scripts).
 CheckResult zeroDateIssue(const QString &script)
 {
     const QString summary = Text::tr(
@@ -307,8 +311,8 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
 {
     const ProductProfile &profile = profileOrEmpty(input);
     const bool isStrict = refusesZeroDates(server);
-    // The script for MySQL 5.7 has several columns that default to the current time, which MySQL
-    // 5.5 rejects.
+    // The product's SQL script for MySQL 5.7 is not used on MySQL 5.5, which rejects tables with
+    // several columns that default to the current time.
     const bool usesStrictScript =
         isStrict && (server.version.isMariaDb || server.version.isMySqlAtLeast(5, 6));
     QList<CheckResult> issues = findReadOnlyIssues(server);
@@ -325,10 +329,10 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
             scripts.append(script);
         issues += findIncompleteTableIssues(server, database);
     }
-    const QString serverScript = tableScript(*input.plan.connection().type, profile,
-                                             TableSource::ServerScript, usesStrictScript);
-    if (isStrict && scripts.contains(serverScript))
-        issues.append(zeroDateIssue(serverScript));
+    const QString tableScriptPath = tableScript(*input.plan.connection().type, profile,
+                                                TableSource::ServerScript, usesStrictScript);
+    if (isStrict && scripts.contains(tableScriptPath))
+        issues.append(zeroDateIssue(tableScriptPath));
     issues.append(findReplicationIssues(input, server));
     issues.append(findClockIssues(server));
     const QJsonObject facts{

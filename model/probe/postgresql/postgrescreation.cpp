@@ -9,13 +9,14 @@ namespace das {
 
 namespace {
 
-/// Returns a query whose result is the CREATE DATABASE statement if the database is missing, and
-/// empty otherwise. It is the text for psql without the final gexec command.
+/// Returns an SQL query that yields the text of a CREATE DATABASE statement if the database is
+/// missing, and no rows otherwise. PostgreSQL has no CREATE DATABASE IF NOT EXISTS.
 QString creationStatementQuery(const DatabaseConnection &server,
                                const QList<PlannedDatasource> &datasources, const QString &database)
 {
     DatabaseConnection owner = server;
-    // The URL parameters may name a schema, which must not be created here.
+    // The URL parameters are dropped, so that the generated SQL does not also create the schema
+    // that currentSchema names.
     owner.urlOptions.clear();
     const auto datasource = std::ranges::find(datasources, database, &PlannedDatasource::database);
     if (datasource != datasources.end())
@@ -23,9 +24,9 @@ QString creationStatementQuery(const DatabaseConnection &server,
     return owner.type->creationSql(owner, database, false).remove(u"\\gexec\n"_s);
 }
 
-/// Runs one SQL session. Fails only if the helper program or the driver is unavailable. If a
-/// statement fails, the returned value has a user-facing error and the results of the earlier
-/// statements.
+/// Signs in to PostgreSQL and runs SQL statements. Fails only if the helper program das-sql or its
+/// driver is unavailable. If a statement fails, the returned value contains the error message and
+/// the results of the earlier statements.
 Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseConnection &server,
                                             const PostgresHandshake &handshake,
                                             const SqlSession &session)
@@ -34,7 +35,7 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
     if (!reply)
         return tl::unexpected(reply.error());
     if (!reply->hasDriver)
-        return fail(Text::tr("This requires the package %1").arg(kPostgresPackage));
+        return fail(Text::tr("This requires the package %1").arg(kPostgresDriverPackage));
     SqlSessionResult outcome = reply->sessionResults.first();
     if (const auto fault = postgresSessionFault(run, server, session, outcome))
         outcome.error = failWithFault(*fault).value().message;
@@ -69,7 +70,8 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input, QString
     session.statements.clear();
     for (qsizetype i = 0; i < planned.size(); ++i) {
         for (const QStringList &row : creationStatements->results[i]) {
-            // A database is listed once for each schema in it, but is created only once.
+            // A database with several planned schemas occurs several times in `planned`, but must
+            // be created only once.
             if (missingNames.contains(planned[i].name))
                 continue;
             missingNames.append(planned[i].name);

@@ -20,7 +20,7 @@ constexpr qsizetype kMaxInspectedDatasources = 50;
 bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
                      const PostgresHandshakeResult &handshake)
 {
-    const PostgresHandshake &observed = handshake ? *handshake : handshake.error().handshake;
+    const PostgresHandshake &handshakeSoFar = handshake ? *handshake : handshake.error().handshake;
     if (!handshake && handshake.error().check == kServerCheck) {
         run.failAndSkipRemaining(kServerCheck, handshake.error().fault,
                                  Text::tr("Requires the server"));
@@ -35,25 +35,26 @@ bool reportHandshake(ProbeRun &run, const DatabaseConnection &server,
         return false;
     }
     const TlsMode tlsMode = postgresTlsMode(server.urlOptions);
-    const QJsonObject facts{{u"offered"_s, observed.offersTls},
-                            {u"used"_s, !observed.tlsVersion.isEmpty()},
-                            {u"version"_s, observed.tlsVersion}};
+    const QJsonObject facts{{u"offered"_s, handshakeSoFar.offersTls},
+                            {u"used"_s, !handshakeSoFar.tlsVersion.isEmpty()},
+                            {u"version"_s, handshakeSoFar.tlsVersion}};
     if (tlsMode.use == TlsMode::Use::Never)
         run.report(kTlsCheck, ProbeStatus::Passed,
                    Text::tr("The URL parameters turn off encryption"), {}, facts);
-    else if (observed.tlsVersion.isEmpty())
+    else if (handshakeSoFar.tlsVersion.isEmpty())
         run.report(kTlsCheck, ProbeStatus::Passed, Text::tr("The connection is not encrypted"), {},
                    facts);
     else
         reportEncrypted(
-            run, tlsMode, observed.tlsVersion,
+            run, tlsMode, handshakeSoFar.tlsVersion,
             Text::tr(
                 "Add sslrootcert with the CA certificate to the JDBC URL, or set sslmode=require"),
             facts);
     return true;
 }
 
-/// The state of the sign-ins of all database users of one PostgreSQL server.
+/// The sign-in attempts to make on one PostgreSQL server, and the errors of the users who cannot
+/// sign in.
 struct UserSignIns {
     /// One session for each user whose password may safely be sent to the server.
     QList<SqlSession> sessions;
@@ -62,12 +63,12 @@ struct UserSignIns {
     bool needsScram = false;
 };
 
-/// Requests the authentication method of each database user, and adds the methods to
-/// `sharedHandshake`. `firstHandshake` is the existing result for the connection's main user.
+/// Asks the server which authentication method each database user must use, and records the methods
+/// in `combinedHandshake`. `firstHandshake` already contains the response for the main user.
 UserSignIns collectUserSignIns(ProbeRun &run, const ProbeInput &input,
                                const PostgresHandshakeResult &firstHandshake,
                                const QList<PlannedDatasource> &datasources,
-                               PostgresHandshake &sharedHandshake)
+                               PostgresHandshake &combinedHandshake)
 {
     UserSignIns signIns;
     QStringList seenUsers;
@@ -78,7 +79,7 @@ UserSignIns collectUserSignIns(ProbeRun &run, const ProbeInput &input,
             return signIns.failures.append(handshake.error().fault);
         signIns.sessions.append(
             {handshake->database, user, password, serverInfoQueries(datasources)});
-        sharedHandshake.authMethods.insert(handshake->authMethods);
+        combinedHandshake.authMethods.insert(handshake->authMethods);
         signIns.needsScram =
             signIns.needsScram || handshake->greeting.authMethod == PostgresAuthMethod::Scram;
     };
@@ -99,10 +100,10 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signIns.sessions);
     if (!reply || !reply->hasDriver) {
-        run.report(kSignInCheck, ProbeStatus::Warned,
-                   Text::tr("User and databases were not tested"),
-                   reply ? Text::tr("Install the package %1, and test again").arg(kPostgresPackage)
-                         : reply.error().text());
+        run.report(
+            kSignInCheck, ProbeStatus::Warned, Text::tr("User and databases were not tested"),
+            reply ? Text::tr("Install the package %1, and test again").arg(kPostgresDriverPackage)
+                  : reply.error().text());
         return false;
     }
     for (qsizetype i = 0; i < signIns.sessions.size(); ++i) {
@@ -128,7 +129,7 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
                         PostgresServer &server)
 {
     QList<SqlSession> sessions;
-    QList<PostgresDatasource *> inspected;
+    QList<PostgresDatasource *> inspectedDatasources;
     for (PostgresDatasource &datasource : server.datasources) {
         if (sessions.size() == kMaxInspectedDatasources ||
             !server.databases.contains(datasource.database) ||
@@ -138,16 +139,16 @@ void inspectDatasources(ProbeRun &run, const ProbeInput &input, const PostgresHa
                          datasource.user,
                          datasource.password,
                          {schemaInfoQuery(datasource)}});
-        inspected.append(&datasource);
+        inspectedDatasources.append(&datasource);
     }
     if (sessions.isEmpty())
         return;
     const auto reply = runPostgresSessions(run, input.plan.connection(), handshake, sessions);
-    for (qsizetype i = 0; i < inspected.size(); ++i) {
+    for (qsizetype i = 0; i < inspectedDatasources.size(); ++i) {
         const SqlSessionResult outcome =
             reply ? reply->sessionResults[i] : SqlSessionResult{{}, reply.error().text(), {}};
-        inspected[i]->schemaState = parseSchemaInfo(outcome);
-        inspected[i]->fault =
+        inspectedDatasources[i]->schemaState = parseSchemaInfo(outcome);
+        inspectedDatasources[i]->fault =
             postgresSessionFault(run, input.plan.connection(), sessions[i], outcome)
                 .value_or(ProbeFault());
     }
@@ -181,7 +182,8 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
     if (signIns.failures.isEmpty()) {
         CheckResult driver = checkJdbcDriver(input, signIns.needsScram);
         if (driver.status != ProbeStatus::Failed) {
-            // With TLS, the JDBC driver connects to the server directly and not through the relay.
+            // The local relay, which protects the password from an authentication downgrade, is
+            // only used without TLS. With TLS, the JDBC driver connects to the server directly.
             const std::unique_ptr<Relay> relay = handshake.tlsVersion.isEmpty()
                                                      ? postgresRelay(handshake, connection.port)
                                                      : nullptr;

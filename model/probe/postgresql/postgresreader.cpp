@@ -75,7 +75,8 @@ QStringList serverInfoQueries(const QList<PlannedDatasource> &datasources)
         names.append(datasource.database);
         lowerNames.append(datasource.database.toLower());
     }
-    // The empty name keeps the list valid, because "IN ()" is a syntax error.
+    // An empty name is appended so that the SQL list is never empty, because "IN ()" is a syntax
+    // error.
     names.append(QString());
     return {
         u"SELECT current_setting('server_version'), current_setting('server_version_num'), "
@@ -98,7 +99,8 @@ void parseServerInfo(PostgresServer &server, const QString &user, const SqlSessi
     server.versionNumber = settings.value(1).toInt();
     server.isWritable = isTrue(settings.value(2));
     server.maxConnections = settings.value(3).toInt();
-    // The number of backends includes the connection of this test.
+    // One connection is subtracted, because the server's count includes the connection of this
+    // test.
     server.otherConnections = settings.value(4).toInt() - 1;
     server.users.insert(user, {role.value(0).toInt(), isTrue(role.value(1))});
     for (const QStringList &row : outcome.results.value(2))

@@ -9,10 +9,10 @@
 namespace das {
 
 /// The Debian package that contains the Qt SQL driver for PostgreSQL.
-inline constexpr QLatin1StringView kPostgresPackage{"libqt6sql6-psql"};
+inline constexpr QLatin1StringView kPostgresDriverPackage{"libqt6sql6-psql"};
 
-/// Runs SQL sessions on a PostgreSQL server through one postgresRelay(). Fails if the das-sql
-/// helper program fails; the errors of single sessions are part of the reply.
+/// Runs SQL sessions on a PostgreSQL server through a local TCP relay (see postgresRelay()). Fails
+/// if the helper program das-sql fails. SQL errors are returned in the reply.
 Result<SqlReply> runPostgresSessions(const ProbeRun &run, const DatabaseConnection &server,
                                      const PostgresHandshake &handshake,
                                      const QList<SqlSession> &sessions);

@@ -79,7 +79,8 @@ private:
         if (m_server.read(1) == "S")
             m_server.startClientEncryption();
         else
-            // The server offered TLS during the first handshake, but no longer does.
+            // The client is refused to protect the password, because the server offered TLS on the
+            // first connection but does not offer it now.
             refuseClient(m_client);
     }
 
@@ -149,14 +150,16 @@ QByteArray PostgresGuard::filterMessage(const QByteArray &serverMessage)
     const int code = readInt32(serverMessage, kPostgresHeaderSize);
     if (code == kAuthOkCode)
         m_state = State::SignedIn;
-    // A higher code means a stronger method. If the server did not request a password during the
-    // first handshake, only SCRAM is allowed now.
+    // Refuses an authentication method that is weaker (has a lower code) than the one that the
+    // server requested on the first connection. If it requested no password then, only SCRAM is
+    // allowed.
     if (isPasswordRequest(code) &&
         code < (isPasswordRequest(int(m_initialMethod)) ? int(m_initialMethod) : kAuthScramCode)) {
         m_state = State::Refused;
         return {};
     }
-    // SCRAM with channel binding is removed from the offer, because the client does not use TLS.
+    // The client is offered only plain SCRAM-SHA-256. The variant with channel binding cannot work,
+    // because the connection between the client and the relay does not use TLS.
     return code == kAuthScramCode
                ? postgresMessage('R', serverMessage.sliced(kPostgresHeaderSize, 4) +
                                           "SCRAM-SHA-256\0\0"_ba)

@@ -21,8 +21,8 @@ QString quotedName(const QString &name)
     return quotedIdentifier(type, name);
 }
 
-/// Returns the reason why the user of a datasource cannot create or use its tables. The summary is
-/// empty if the user can.
+/// Returns the reason why the user of a datasource cannot create or use its tables, or a ProbeFault
+/// with an empty summary if the privileges are sufficient.
 ProbeFault findPrivilegeFault(const PostgresDatasource &datasource)
 {
     if (!datasource.schemaState)
@@ -188,12 +188,13 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
 {
     QMap<QString, int> poolsByUser;
     QMap<QString, int> poolsByDatabase;
-    QSet<QString> seenPurposes;
+    QSet<QString> countedDatasources;
     for (const PostgresDatasource &datasource : server.datasources) {
-        // Each node opens only one of the local registry databases, so they count once.
-        if (seenPurposes.contains(datasource.purpose))
+        // The local registry databases of all nodes count as one connection pool per node, because
+        // each node opens only its own.
+        if (countedDatasources.contains(datasource.purpose))
             continue;
-        seenPurposes.insert(datasource.purpose);
+        countedDatasources.insert(datasource.purpose);
         ++poolsByUser[datasource.user];
         if (datasource.purpose != "local"_L1)
             ++poolsByDatabase[datasource.database];

@@ -13,7 +13,7 @@ namespace {
 
 /// The longest first response of a server that is accepted, in bytes.
 constexpr quint32 kMaxGreetingBytes = 16 * 1024;
-constexpr quint32 kProtocol3 = 3 << 16;
+constexpr quint32 kProtocolVersion3 = 3 << 16;
 constexpr quint32 kSslRequestCode = 80877103;
 
 QByteArray bigEndianUInt32(quint32 value)
@@ -46,7 +46,7 @@ PostgresGreeting parseErrorResponse(const QByteArray &body)
 
 /// The SQL state with which the server reports that pg_hba.conf has no entry for the user, address
 /// and database.
-const QString kNoHbaEntryState{u"28000"_s};
+const QString kNoHbaEntrySqlState{u"28000"_s};
 
 /// Returns the messages for known errors. The driver gives no SQL state for a failed sign-in, so
 /// those errors are also recognised by their English text.
@@ -182,7 +182,7 @@ QByteArray tlsRequest()
 QByteArray startupPacket(const QString &user, const QString &database)
 {
     const auto nulTerminated = [](const QString &value) { return value.toUtf8() + '\0'; };
-    return withLengthPrefix(bigEndianUInt32(kProtocol3) + nulTerminated(u"user"_s) +
+    return withLengthPrefix(bigEndianUInt32(kProtocolVersion3) + nulTerminated(u"user"_s) +
                             nulTerminated(user) + nulTerminated(u"database"_s) +
                             nulTerminated(database) + '\0');
 }
@@ -236,7 +236,7 @@ PostgresHandshakeResult readPostgresGreeting(ProbeRun &run, const DatabaseConnec
     const SignInContext signInContext{user, databaseTarget(server)};
     PostgresHandshakeResult handshake = requestGreeting(run, server, user, u"postgres"_s);
     const auto userDatasource = std::ranges::find(datasources, user, &PlannedDatasource::user);
-    if (handshake && handshake->greeting.sqlState == kNoHbaEntryState &&
+    if (handshake && handshake->greeting.sqlState == kNoHbaEntrySqlState &&
         userDatasource != datasources.end())
         handshake = requestGreeting(run, server, user, userDatasource->database);
     if (!handshake)

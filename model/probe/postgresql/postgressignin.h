@@ -58,7 +58,8 @@ struct PostgresHandshake {
     QMap<QString, PostgresAuthMethod> authMethods;
 };
 
-/// The error message that the relay sends to its client when it blocks an authentication downgrade.
+/// The error message that the local PostgreSQL relay sends to libpq when the server requests a
+/// weaker authentication method than on the first connection.
 inline constexpr const char *kAuthDowngradeMessage = "weaker sign-in than at first";
 
 /// A failed PostgreSQL handshake, with the information that was collected before the failure.

@@ -31,16 +31,16 @@ QString odbcConnectionString(const QString &driver, const QString &address, int 
                              const PlannedDatasource &datasource)
 {
     // An ODBC value in braces may contain any character, but a closing brace must be doubled.
-    const auto braced = [](const QString &value) {
+    const auto quoteWithBraces = [](const QString &value) {
         return u'{' + QString(value).replace(u'}', u"}}"_s) + u'}';
     };
     const QString serverTemplate = driver == "FreeTDS"_L1
                                        ? u"SERVER=%1;PORT=%2;TDS_Version=7.4;Encryption=require;"_s
                                        : u"SERVER=%1,%2;Encrypt=yes;TrustServerCertificate=yes;"_s;
-    return u"DRIVER="_s + braced(driver) + u';' +
+    return u"DRIVER="_s + quoteWithBraces(driver) + u';' +
            serverTemplate.arg(address, QString::number(port)) + u"DATABASE="_s +
-           braced(datasource.database) + u";UID="_s + braced(datasource.user) + u";PWD="_s +
-           braced(datasource.password);
+           quoteWithBraces(datasource.database) + u";UID="_s + quoteWithBraces(datasource.user) +
+           u";PWD="_s + quoteWithBraces(datasource.password);
 }
 
 /// Runs `query` once in each datasource. Fails if the das-sql helper program fails.
@@ -71,8 +71,8 @@ ProbeFault odbcSessionFault(const ProbeRun &run, const SignInContext &signInCont
             Text::tr("Check the error log of the server")};
 }
 
-/// Returns the reason why the user of a datasource cannot create tables. The summary is empty if
-/// the user can.
+/// Returns the reason why the user of a datasource cannot create tables, or a ProbeFault with an
+/// empty summary if the privileges are sufficient.
 ProbeFault findCreateTableFault(const ProbeRun &run, const QString &target,
                                 const PlannedDatasource &datasource,
                                 const SqlSessionResult &outcome)

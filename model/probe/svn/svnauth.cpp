@@ -64,9 +64,9 @@ QString fingerprint(const QByteArray &der, QCryptographicHash::Algorithm algorit
 SvnCertificate toSvnCertificate(const svn_auth_ssl_server_cert_info_t &info, apr_uint32_t failures)
 {
     const QByteArray der = QByteArray::fromBase64(info.ascii_cert);
-    const QSslCertificate parsed(der, QSsl::Der);
+    const QSslCertificate parsedCertificate(der, QSsl::Der);
     const QString name = QString::fromUtf8(info.hostname);
-    return {parsed.isNull() ? name : parsed.subjectDisplayName(),
+    return {parsedCertificate.isNull() ? name : parsedCertificate.subjectDisplayName(),
             QString::fromUtf8(info.issuer_dname),
             QString::fromUtf8(info.valid_from),
             QString::fromUtf8(info.valid_until),

@@ -11,7 +11,7 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxSvnGreetingLength = 4096;
-constexpr qsizetype kMaxHeadLength = qsizetype(16) * 1024;
+constexpr qsizetype kMaxHttpHeaderLength = qsizetype(16) * 1024;
 /// The number of bytes that are read to identify an unexpected protocol.
 constexpr qsizetype kProtocolSampleBytes = 60;
 
@@ -38,7 +38,7 @@ bool readFirstResponse(ProbeSocket &socket, const SvnTarget &target, QByteArray 
     if (bytes != expectedPrefix)
         return false;
     bytes += isSvn ? socket.readUntil(" ) ) ) ", kMaxSvnGreetingLength)
-                   : socket.readUntil("\r\n\r\n", kMaxHeadLength);
+                   : socket.readUntil("\r\n\r\n", kMaxHttpHeaderLength);
     return true;
 }
 
@@ -107,8 +107,8 @@ QByteArray httpOptionsRequest(const SvnTarget &target)
 QByteArray tlsClientHello()
 {
     const QByteArray random(32, '\x2a');
-    // The hello offers ECDHE and RSA key exchange with AES-128-GCM, and the groups x25519 and
-    // secp256r1.
+    // The TLS ClientHello offers ECDHE and RSA key exchange with AES-128-GCM, and the groups x25519
+    // and secp256r1.
     const QByteArray ciphers = QByteArray::fromHex("c02bc02f009c");
     const QByteArray extensions = QByteArray::fromHex("000a00060004001d0017"
                                                       "000b00020100"
@@ -119,10 +119,10 @@ QByteArray tlsClientHello()
             size.append(char((bytes.size() >> shift) & 0xff));
         return size + bytes;
     };
-    const QByteArray hello =
+    const QByteArray clientHello =
         "\x03\x03"_ba + random + withLengthPrefix({}, 1) + withLengthPrefix(ciphers, 2) +
         withLengthPrefix(QByteArray(1, '\0'), 1) + withLengthPrefix(extensions, 2);
-    return "\x16\x03\x01"_ba + withLengthPrefix("\x01"_ba + withLengthPrefix(hello, 3), 2);
+    return "\x16\x03\x01"_ba + withLengthPrefix("\x01"_ba + withLengthPrefix(clientHello, 3), 2);
 }
 
 ProbeResult<SvnHandshake> readSvnGreeting(const SvnTarget &target, ProbeRun &run)

@@ -47,7 +47,7 @@ struct SvnHandshake {
     /// The server's HTTP response. Only set for http:// URLs.
     HttpHead http;
     /// The time on this computer when the HTTP response arrived. Only set for http:// URLs.
-    QDateTime answeredAt;
+    QDateTime localResponseTime;
 };
 
 /// Connects to the server without signing in. Fails if the server cannot be reached or does not use

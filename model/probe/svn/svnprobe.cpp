@@ -156,8 +156,8 @@ bool SvnConnectionTest::reportReadAccess()
     }
     const QJsonObject facts{{u"missingFolders"_s, m_repository.missingFolders.join(u'/')},
                             {u"isFilled"_s, m_repository.hasFiles}};
-    // The first synchronisation replaces local folders that also exist in the repository, even on
-    // the node that commits.
+    // Existing files in the repository cause a warning, because a node's first synchronisation
+    // overwrites its local folders with them. This also affects the node that commits artifacts.
     if (m_repository.hasFiles)
         m_run.report(kReadCheck, ProbeStatus::Warned,
                      Text::tr("The repository already contains files. They replace folders of the "
@@ -302,8 +302,8 @@ void SvnConnectionTest::reportClock()
     if (!date)
         return m_run.report(kClockCheck, ProbeStatus::Skipped,
                             Text::tr("The time of the server is unknown"));
-    const CheckResult clockResult =
-        clockDifference(hostAndPort(), *date, m_handshake.answeredAt, std::chrono::seconds(1));
+    const CheckResult clockResult = clockDifference(
+        hostAndPort(), *date, m_handshake.localResponseTime, std::chrono::seconds(1));
     m_run.report(kClockCheck, clockResult.status, clockResult.summary, clockResult.hint,
                  clockResult.facts);
 }

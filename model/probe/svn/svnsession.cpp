@@ -102,8 +102,8 @@ SvnSession::~SvnSession()
     svn_pool_destroy(m_pool);
 }
 
-/// Returns whether the current libsvn operation must be cancelled. Aborting a commit is never
-/// cancelled.
+/// Returns whether the current libsvn operation must be cancelled because of the time budget.
+/// Returns false while the trial commit is being aborted, so that the server can clean up.
 bool SvnSession::isTimeUp() const
 {
     switch (m_phase) {
@@ -180,8 +180,8 @@ svn_ra_callbacks2_t *SvnSession::callbacks()
     return callbacks;
 }
 
-/// Moves the session up to the nearest folder that exists, and records the missing folders in
-/// `repository`.
+/// Points the libsvn session at the nearest existing parent of the checkout folder if that folder
+/// is missing, and records the missing folders in `repository`.
 bool SvnSession::moveToExistingFolder(SvnRepository &repository)
 {
     const auto revision = svn_revnum_t(repository.revision);
@@ -206,7 +206,8 @@ bool SvnSession::moveToExistingFolder(SvnRepository &repository)
     }
 }
 
-/// Creates the folders that the committing node would create, and sets a property on the last one.
+/// Tests write access inside an uncommitted transaction: creates the missing folders of the
+/// checkout path, and sets a Subversion property on the innermost folder.
 ///
 /// Over HTTP, only setting a property makes the server check write access to a folder; any user
 /// with write access somewhere may open a transaction. The product's client uses the older HTTP
@@ -302,21 +303,22 @@ bool SvnSession::tryCommit(const SvnRepository &repository)
         return SVN_NO_ERROR;
     };
     m_phase = Phase::Committing;
-    bool isAllowed =
+    bool isCommitAllowed =
         checkSvnResult(svn_ra_get_commit_editor3(m_session, &editor, &edit, properties, onCommitted,
                                                  nullptr, nullptr, FALSE, m_pool)) &&
         checkSvnResult(makeTrialChanges(*editor, edit, repository));
     m_phase = Phase::Aborting;
     if (editor != nullptr) {
         svn_error_t *const error = editor->abort_edit(edit, m_pool);
-        // svnserve reports errors for the whole edit only when the edit is aborted.
-        if (isAllowed)
-            isAllowed = checkSvnResult(error);
+        // The result of the abort decides whether commits are allowed, because svnserve reports
+        // errors of the trial commit only at this point.
+        if (isCommitAllowed)
+            isCommitAllowed = checkSvnResult(error);
         else
             svn_error_clear(error);
     }
     m_phase = Phase::Reading;
-    return isAllowed;
+    return isCommitAllowed;
 }
 
 QString SvnSession::minimumServerVersion()

@@ -35,7 +35,8 @@ struct SvnRepository {
     QString root;
     QString uuid;
     qint64 revision = -1;
-    /// The names of the folders that the committing node will create, outermost first.
+    /// The folders of the checkout path that do not exist in the repository yet, outermost first.
+    /// The node that commits artifacts to Subversion will create them.
     QStringList missingFolders;
     /// True if the folder that the nodes check out exists and is not empty.
     bool hasFiles = false;
@@ -47,7 +48,8 @@ struct SvnRepository {
 /// Operations return false on failure; failure() and errorText() then give the cause.
 class SvnSession {
 public:
-    /// `folder` is the path below the URL that the nodes check out. It does not have to exist yet.
+    /// Creates a session that is not connected yet. `folder` is the path that the nodes check out,
+    /// relative to the repository URL. It does not have to exist yet.
     SvnSession(ProbeRun &run, SvnTarget target, SvnAuthState authState, QString folder);
     ~SvnSession();
     Q_DISABLE_COPY_MOVE(SvnSession)
@@ -59,9 +61,9 @@ public:
     bool readRepositoryInfo(SvnRepository &repository);
     /// Lists the checkout folder, or its nearest existing parent, and sets `repository.hasFiles`.
     bool listFolder(SvnRepository &repository);
-    /// Tests write access: opens a transaction, makes the changes that the committing node would
-    /// make, and aborts it. Nothing is committed. If the server stops responding before it names
-    /// the transaction, the transaction remains until an administrator runs `svnadmin rmtxns`.
+    /// Tests write access: opens a transaction, makes the changes of a node's first commit, and
+    /// aborts the transaction. Nothing is committed. If the server stops responding too early, the
+    /// transaction may remain until an administrator runs `svnadmin rmtxns`.
     bool tryCommit(const SvnRepository &repository);
     /// Returns the oldest Subversion version that has the server's capabilities, such as "1.10".
     /// Returns an empty string on failure.

@@ -36,13 +36,14 @@ svn_boolean_t isDasTunnel(void *, const char *name)
     return std::strcmp(name, kTunnelName) == 0 ? TRUE : FALSE;
 }
 
-constexpr qsizetype kMaxRelayedHeadLength = qsizetype(16) * 1024;
+constexpr qsizetype kMaxRelayedHeaderLength = qsizetype(16) * 1024;
 
-/// Consumes and confirms an HTTP CONNECT request. Any other request stays in the socket to be
-/// forwarded. Returns false while more data is needed.
+/// Responds to an HTTP CONNECT request from libsvn as a proxy would, and removes the request from
+/// the socket. Any other request stays in the socket to be forwarded. Returns false while more data
+/// is needed.
 bool handleConnectRequest(QTcpSocket &client)
 {
-    const QByteArray requestStart = client.peek(kMaxRelayedHeadLength);
+    const QByteArray requestStart = client.peek(kMaxRelayedHeaderLength);
     if (!requestStart.startsWith("CONNECT "))
         return requestStart.size() >= 8;
     const qsizetype end = requestStart.indexOf("\r\n\r\n");

@@ -24,8 +24,8 @@ inline constexpr qint64 kMaxSvnBytes = qint64(16) * 1024 * 1024;
 /// (facts: subversion, repository).
 ProbeResult<SvnTarget> parseSvnUrl(const QString &url);
 
-/// Returns the name of the super tenant's folder, which the nodes use below the repository URL
-/// (facts: subversion, repository).
+/// Returns the name of the folder below the repository URL in which the nodes store the artifacts
+/// of WSO2's default tenant, the super tenant (facts: subversion, repository).
 QString superTenantFolder();
 
 } // namespace das
