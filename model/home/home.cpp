@@ -13,13 +13,14 @@ namespace {
 
 const QString kEventStoreName = u"EVENT_STORE"_s;
 
-/// Returns true if `name` can be used as a single-quoted value in the XML path of an edit.
+/// Returns true if `name` can be inserted into an XPath-like condition such as [name='...']: it
+/// must not be empty or contain a single quote.
 bool isUsableInXmlPath(const QString &name)
 {
     return !name.isEmpty() && !name.contains(u'\'');
 }
 
-void readSources(PackFiles &files, Home &home)
+void readDatasources(PackFiles &files, Home &home)
 {
     static const QRegularExpression variablePattern(uR"(\A\$\{(env:|sys:)?[\w.-]+\}\z)"_s);
     for (const QString &file : files.dataSourceFiles()) {
@@ -43,8 +44,9 @@ void readSources(PackFiles &files, Home &home)
     }
 }
 
-/// Follows a reference within registry.xml. Finds the top-level `element` whose value at `keyPath`
-/// equals `name` and returns its value at `valuePath`, or a missing value if there is none.
+/// Resolves a reference by name within registry.xml, for example from a mount to its
+/// remoteInstance. Finds the top-level `element` whose value at `keyPath` equals `name`, and
+/// returns that element's value at `valuePath`. Returns a missing value if no element matches.
 HomeValue resolveRegistryReference(PackFiles &files, const HomeValue &name, const QString &element,
                                    const QString &keyPath, const QString &valuePath)
 {
@@ -78,7 +80,7 @@ void readMounts(PackFiles &files, Home &home)
     }
 }
 
-void readStores(PackFiles &files, const ProductTraits &traits, Home &home)
+void readRecordStores(PackFiles &files, const ProductTraits &traits, Home &home)
 {
     const auto readStore = [&](const QString &name, const QString &editId, bool existsInVersion) {
         if (existsInVersion && files.value(editId).isThere)
@@ -90,14 +92,15 @@ void readStores(PackFiles &files, const ProductTraits &traits, Home &home)
     readStore(u"analytics-file-system"_s, u"fileSystem.hdfs"_s, traits.analyticsFileSystem);
 }
 
-void readReferences(PackFiles &files, const ProductProfile &profile, Home &home)
+void readDatasourceReferences(PackFiles &files, const ProductProfile &profile, Home &home)
 {
     const HomeValue localDbConfig = files.value(u"registry.own"_s);
-    const HomeValue localSource = dataSourceOf(files, localDbConfig);
-    home.references = {{kLocalKey, localSource.isThere ? localSource : localDbConfig},
-                       {u"users"_s, files.value(u"users.dataSource"_s)},
-                       {u"metrics"_s, files.value(u"metrics.dataSource"_s)},
-                       {u"processedData"_s, files.value(u"store.processed.dataSource"_s)}};
+    const HomeValue localRegistrySource = dataSourceOf(files, localDbConfig);
+    home.references = {
+        {kLocalKey, localRegistrySource.isThere ? localRegistrySource : localDbConfig},
+        {u"users"_s, files.value(u"users.dataSource"_s)},
+        {u"metrics"_s, files.value(u"metrics.dataSource"_s)},
+        {u"processedData"_s, files.value(u"store.processed.dataSource"_s)}};
     for (const Mount &mount : QList{home.mountAt(kGovernanceMount)} + home.mounts) {
         if (mount.dataSource.isThere && !home.references.contains(u"registry"_s))
             home.references[u"registry"_s] = mount.dataSource;
@@ -107,18 +110,20 @@ void readReferences(PackFiles &files, const ProductProfile &profile, Home &home)
         home.references[u"configRegistry"_s] = config;
     if (recordStoreKind(files.value(u"store.events.hbase"_s).text) == "database"_L1)
         home.references[u"eventStore"_s] = home.stores.value(kEventStoreName);
-    // Product-specific databases have no reference; the product looks up a fixed JNDI name.
-    for (const SharedDatabase &shared : sharedDatabases()) {
-        const DataSource *source = home.findSource(&DatasourceInfo::jndiName, shared.jndiName);
-        if (source != nullptr && !shared.productPrefixes.front().isEmpty() &&
-            shared.existsInProduct(profile.id))
-            home.references[shared.key] = {source->jndiName, source->place, true};
+    // No setting names the datasource of a database that only some products have, such as API
+    // Manager's statistics. Such a datasource is found by its fixed JNDI name.
+    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
+        const DataSource *source =
+            home.findSource(&DatasourceInfo::jndiName, sharedDatabase.jndiName);
+        if (source != nullptr && !sharedDatabase.productPrefixes.front().isEmpty() &&
+            sharedDatabase.existsInProduct(profile.id))
+            home.references[sharedDatabase.key] = {source->jndiName, source->place, true};
     }
 }
 
 /// Reads the cluster membership settings from axis2.xml. The product uses only the first member
 /// list (facts: files, repeated elements).
-void readMembers(PackFiles &files, Home &home)
+void readClusterMembers(PackFiles &files, Home &home)
 {
     const QString scheme = files.value(u"clustering.scheme"_s).text;
     home.isClustered = files.value(u"clustering.enable"_s).text == "true"_L1;
@@ -136,24 +141,25 @@ void readMembers(PackFiles &files, Home &home)
     }
     home.names.hasMemberDiscovery = home.isClustered || home.hasCustomMembership;
     home.names.address = files.value(u"clustering.host"_s).text;
-    // A container image has a loopback address here until it starts (facts: clustering, members).
+    // In a container image, the node's address is 127.0.0.1 until the container starts and replaces
+    // it (facts: clustering, members).
     home.names.setsAddressAtStartup =
         home.isClustered && home.hasCustomMembership && home.names.address == "127.0.0.1"_L1;
 }
 
 /// Reads the event processor's mode from event-processor.xml.
-void readModes(PackFiles &files, Home &home)
+void readEventProcessorMode(PackFiles &files, Home &home)
 {
     const auto isHa = [](const QString &name) { return name.toUpper() == "HA"_L1; };
-    bool hasPassedHaMode = false;
+    bool hasSeenHaMode = false;
     for (const PackElement &mode :
          files.xml(u"event-processor.xml"_s).all(u"/eventProcessorConfiguration/mode"_s)) {
         const QString name = mode.value(u"@name"_s).text;
         const bool isEnabled = mode.value(u"@enable"_s).text == "true"_L1;
         if (!home.processorMode.isThere && (isEnabled || isHa(name)))
             home.processorMode = {isEnabled ? name : QString(), mode.place(), isEnabled};
-        hasPassedHaMode |= isHa(name);
-        if (isEnabled && !hasPassedHaMode && isUsableInXmlPath(name))
+        hasSeenHaMode |= isHa(name);
+        if (isEnabled && !hasSeenHaMode && isUsableInXmlPath(name))
             home.names.modesBeforeHa.append(name);
     }
     home.isHaWorker =
@@ -164,23 +170,24 @@ void readModes(PackFiles &files, Home &home)
     home.names.isPresenter = isHa(home.processorMode.text) && !home.isHaWorker;
 }
 
-/// Records in Home::names which datasource serves each purpose and which ones are custom.
-void recordSourceNames(Home &home)
+/// Records in Home::names which datasource the node uses for each database of the plan, such as
+/// "users". All remaining datasources are recorded as `otherSources`.
+void recordDatasourceNames(Home &home)
 {
-    const DataSource *localSource = home.sourceFor(kLocalKey);
-    const auto recordSource = [&](const QString &purpose, QLatin1StringView file) {
+    const DataSource *localRegistrySource = home.sourceFor(kLocalKey);
+    const auto recordDatasource = [&](const QString &purpose, QLatin1StringView file) {
         const DataSource *source = home.sourceFor(purpose);
         if (source == nullptr || !isUsableInXmlPath(source->name) ||
-            (source == localSource && purpose != kLocalKey))
+            (source == localRegistrySource && purpose != kLocalKey))
             return;
         DatasourceInfo &name = home.names.sources[purpose] =
             static_cast<const DatasourceInfo &>(*source);
         if (name.file == file)
             name.file.clear();
     };
-    recordSource(kLocalKey, "master-datasources.xml"_L1);
-    for (const SharedDatabase &shared : sharedDatabases())
-        recordSource(shared.key, shared.datasourceFile);
+    recordDatasource(kLocalKey, "master-datasources.xml"_L1);
+    for (const SharedDatabase &sharedDatabase : sharedDatabases())
+        recordDatasource(sharedDatabase.key, sharedDatabase.datasourceFile);
     const QList<DatasourceInfo> assignedSources = home.names.sources.values();
     for (const DataSource &source : std::as_const(home.sources)) {
         if (std::ranges::count(assignedSources, source.name, &DatasourceInfo::name) == 0)
@@ -188,7 +195,8 @@ void recordSourceNames(Home &home)
     }
 }
 
-/// Records in Home::names the remote instances behind the governance and config mounts.
+/// Records in Home::names which remoteInstance and dbConfig elements of registry.xml are used by
+/// the mounts /_system/governance and /_system/config.
 void recordRegistryNames(Home &home)
 {
     const auto isResolved = [](const Mount &mount) {
@@ -210,8 +218,9 @@ void recordRegistryNames(Home &home)
         isResolved(config) && !hasSeparateConfigDatabase ? config.instance.text : names.registry.id;
 }
 
-/// Records in Home::names the HBase and HDFS datasources, and the stores that need no edit.
-void recordStoreNames(Home &home)
+/// Records in Home::names the names of the HBase and HDFS datasources. Also lists the record stores
+/// that have their own external datasource, so that a deployment leaves them unchanged.
+void collectRecordStoreNames(Home &home)
 {
     const DataSource *eventSource =
         home.findSource(&DatasourceInfo::name, home.stores.value(kEventStoreName).text);
@@ -251,7 +260,8 @@ Mount Home::mountAt(const QString &path) const
     return found == mounts.end() ? Mount() : *found;
 }
 
-// The product does not trim class names, so the comparison is exact (facts: files, values).
+// The class name is deliberately not trimmed, because the WSO2 server does not trim it either
+// (facts: files, values).
 QString recordStoreKind(const QString &implementation)
 {
     if (implementation.endsWith(".RDBMSAnalyticsRecordStore"_L1))
@@ -263,15 +273,15 @@ Home readHome(PackFiles &files, const ProductProfile &profile)
 {
     Home home;
     home.names = stockNames(profile);
-    readSources(files, home);
+    readDatasources(files, home);
     readMounts(files, home);
-    readStores(files, profile.traits, home);
-    readReferences(files, profile, home);
-    readMembers(files, home);
-    readModes(files, home);
-    recordSourceNames(home);
+    readRecordStores(files, profile.traits, home);
+    readDatasourceReferences(files, profile, home);
+    readClusterMembers(files, home);
+    readEventProcessorMode(files, home);
+    recordDatasourceNames(home);
     recordRegistryNames(home);
-    recordStoreNames(home);
+    collectRecordStoreNames(home);
     if (const HomeValue count = files.value(u"tasks.serverCount"_s); count.isThere)
         home.names.taskServerCount = count.text.toInt();
     if (home.isClustered && files.value(u"spark.master"_s).text == "local"_L1)

@@ -9,28 +9,31 @@
 
 namespace das {
 
-/// A datasource that is defined in an installation folder and is not commented out. Like the
-/// product, the reader does not trim its names (facts: files, values).
+/// A datasource that is defined in an installation folder and is not commented out. Its name and
+/// JNDI name keep any surrounding whitespace, as in the WSO2 server (facts: files, values).
 struct DataSource : DatasourceInfo {
-    QString type; ///< The type of the definition, such as "RDBMS", "HBASE" or "HDFS".
+    /// The datasource's type attribute, such as "RDBMS", "HBASE" or "HDFS".
+    QString type;
     Place place;
     HomeValue urlValue, userValue, driver;
     HomeValue maxPoolSize; ///< The maximum number of open connections (maxActive).
 };
 
-/// A mount in registry.xml, resolved through its remoteInstance and dbConfig to the JNDI name of a
-/// datasource (facts: registry, shared registry). Members after a broken reference are missing.
+/// A <mount> element of registry.xml, with the chain of references that leads to its database:
+/// remoteInstance, dbConfig and datasource (facts: registry, shared registry). If one reference is
+/// broken, the later values in the chain are missing.
 struct Mount {
     HomeValue path, instance, cacheId, dbConfig, dataSource;
     /// True if the cacheId has the expected form, which is user@URL of the datasource.
     bool hasExpectedCacheId = false;
 };
 
-/// The configuration of an installation folder that goes beyond single values of the profile.
+/// The datasources, registry mounts and cluster settings that were read from the configuration
+/// files of one installation folder.
 struct Home {
     QList<DataSource> sources; ///< The datasources in the order in which the product reads them.
-    /// The name or JNDI name of the datasource for each purpose, keyed by the plan's database key
-    /// (such as "users"). Optional purposes that the installation does not use have no entry.
+    /// Maps each database of the plan, such as "users", to the name or JNDI name of the datasource
+    /// that the node uses for it. Unused optional databases have no entry.
     QMap<QString, HomeValue> references;
     QList<Mount> mounts;
     /// The datasource names of the event and index stores, keyed by store name.
@@ -47,7 +50,8 @@ struct Home {
 
     /// Returns the first datasource whose member `key` equals `name`, or nullptr if there is none.
     const DataSource *findSource(QString DatasourceInfo::*key, const QString &name) const;
-    /// Returns the datasource for a key of `references`, or nullptr if there is none.
+    /// Returns the datasource that the node uses for a database of the plan, such as "users", or
+    /// nullptr if there is none.
     const DataSource *sourceFor(const QString &purpose) const;
     /// Returns the first mount of a registry path, or an empty Mount if the path is not mounted.
     Mount mountAt(const QString &path) const;
